@@ -11,9 +11,13 @@ for ((n = 1; n <= nodes; n++)); do
   ip=10.0.0.$((10 + n))
   kubectl patch node "node-$n" --subresource=status --type=merge -p "{\"status\": {\"addresses\": [{\"type\": \"InternalIP\", \"address\": \"$ip\"},
     {\"type\": \"ExternalIP\", \"address\": \"$ip\"}, {\"type\": \"Hostname\", \"address\": \"node-$n\"}]}}"
-  kubectl taint node "node-$n" node.cloudprovider.kubernetes.io/uninitialized:NoSchedule- || true
+done
+# The controller manager changes taints too, and may write back one that it read a moment before.
+while [[ $(kubectl get nodes -o jsonpath='{..taints}') ]]; do
+  kubectl taint node --all node.cloudprovider.kubernetes.io/uninitialized:NoSchedule- || sleep 1
 done
 
+until read -r _ < <(kubectl get services -A --watch -o name --field-selector spec.type=LoadBalancer); do sleep 1; done
 balancers='{range .items[?(@.spec.type=="LoadBalancer")]}{.metadata.namespace} {.metadata.name} {.status.loadBalancer.ingress[0].ip}{"\n"}{end}'
 while :; do
   while read -r namespace name ip; do

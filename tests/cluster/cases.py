@@ -40,25 +40,20 @@ def laptop(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 
 def readme(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     stack = example(cluster, pravegagen)
-    controller = next(name for name in map(name_of, stack.pods()) if name.startswith("pv-pravega-controller"))
     with timed("a pod of each kind is deleted"):
-        stack.survives(lambda: stack.kubectl("delete", "pod", controller, "zk-0", "bk-bookie-1", "pv-pravega-segment-store-2"))
+        stack.survives(stack.loses_pods)
 
 
 def power(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     stack = example(cluster, pravegagen)
-    with timed("a node loses its power"):
-        stack.survives(lambda: cluster.power(4, on=False))
-    cluster.power(4, on=True)
+    node = stack.busiest_node()
+    with timed("a node loses its power, and the others serve"):
+        stack.survives(lambda: cluster.misses(node))
+    cluster.power(node, on=True)
     with timed("it comes back"):
         stack.wait()
     with timed("all nodes lose their power and come back"):
-        for on in (False, True):
-            for node in range(1, cluster.nodes + 1):
-                cluster.power(node, on)
-            time.sleep(5)
-        stack.wait()
-        stack.serves()
+        stack.restarts()
 
 
 def waiting(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -163,7 +158,7 @@ def name_of(pod: dict[str, dict[str, str]]) -> str:
 
 @dataclasses.dataclass
 class Case:
-    run: Callable[[Cluster, pathlib.Path], None]
+    run: Callable[[Cluster, pathlib.Path], object]
     nodes: int = 4
     domain: str = "cluster.local"
 
@@ -184,7 +179,8 @@ ALL = {
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),
     "zone": Case(moves.zone_given_up),
+    "tls": Case(functools.partial(gallery.serves, name="tls")),
     "anew": Case(moves.anew, 1, "k8s.test"),
-    **{f"gallery-{name}": Case(functools.partial(gallery.serves, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
+    **{f"gallery-{name}": Case(functools.partial(gallery.endures, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
 }
-DEFAULT = ("readme", "gallery-tls")
+DEFAULT = ("readme", "tls")

@@ -29,7 +29,7 @@ def wait_until(what: str, limit: float, look: Callable[[], str]) -> float:
     while left := look():
         if time.monotonic() - began > limit:
             raise Failed(f"{what}: not after {limit:.0f} s\n{left}")
-        time.sleep(1)
+        time.sleep(2)
     return time.monotonic() - began
 
 
@@ -49,7 +49,7 @@ class Cluster:
     """Ends with this process, however that ends: the kernel tells up.sh."""
 
     def __init__(self, nodes: int, domain: str) -> None:
-        self.nodes = nodes
+        self.nodes = [f"node-{number + 1}" for number in range(nodes)]
         self.domain = domain
         self._process = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", HERE / "up.sh", str(nodes)], stdout=subprocess.PIPE, text=True,
                                          env={**os.environ, "CLUSTER_DOMAIN": domain})
@@ -80,15 +80,20 @@ class Cluster:
     def enforce_policies(self) -> None:
         """By kube-router on each node, as in k3s; it ends with the cluster."""
         router = path_of("kube-router")
-        for node in (f"node-{number + 1}" for number in range(self.nodes)):
+        for node in self.nodes:
             with (self.state / node / "logs/router.log").open("w") as log:
                 subprocess.Popen([K, "--sh", "nsenter", f"--net=/run/netns/{node}", router, "--run-router=false", "--run-service-proxy=false",
                                   "--enable-cni=false", f"--hostname-override={node}", "--service-cluster-ip-range=10.96.0.0/16",
                                   f"--kubeconfig={self.state}/pki/admin.kubeconfig"], stdout=log, stderr=log)
 
-    def power(self, node: int, on: bool) -> None:
+    def power(self, node: str, on: bool) -> None:
         """Takes a node's power away, or gives it back."""
-        self.inside("rm" if on else "touch", self.state / f"node-{node}/off")
+        self.inside("rm" if on else "touch", self.state / node / "off")
+
+    def misses(self, node: str) -> None:
+        """Takes a node's power away, until Kubernetes has noticed."""
+        self.power(node, on=False)
+        self.kubectl("wait", f"node/{node}", "--for=condition=Ready=Unknown", "--timeout=3m")
 
 
 class Stack:
@@ -107,21 +112,25 @@ class Stack:
     def kubectl(self, *words: object, text: str | None = None) -> str:
         return self.cluster.kubectl("-n", self.namespace, *words, text=text)
 
+    def _own(self, kinds: str) -> list[Any]:
+        return list(self.cluster.get("-n", self.namespace, kinds, "-l", "app!=test-client")["items"])
+
     def pods(self) -> list[Any]:
-        found = self.cluster.get("-n", self.namespace, "pods")["items"]
-        return [pod for pod in found if pod["metadata"]["labels"].get("app") != "test-client"]
+        return self._own("pods")
 
     def unready(self) -> str:
         """What is not as it should be: sets without all of their pods, pods that are neither ready nor done."""
         left = []
-        for owner in self.cluster.get("-n", self.namespace, "statefulsets,deployments")["items"]:
-            wanted, status = owner["spec"]["replicas"], owner["status"]
-            if status.get("observedGeneration") != owner["metadata"]["generation"] or status.get("updatedReplicas", 0) != wanted:
-                left.append(f"{owner['metadata']['name']}: not yet {wanted} pods of this revision")
-        for pod in self.pods():
-            conditions = {one["type"]: one["status"] for one in pod["status"].get("conditions", [])}
-            if pod["status"]["phase"] != "Succeeded" and (conditions.get("Ready") != "True" or "deletionTimestamp" in pod["metadata"]):
-                left.append(f"{pod['metadata']['name']}: {json.dumps(pod['status'].get('containerStatuses', conditions))[:600]}")
+        for one in self._own("statefulsets,deployments,pods"):
+            meta, status = one["metadata"], one["status"]
+            if one["kind"] != "Pod":
+                if status.get("observedGeneration") != meta["generation"] or status.get("updatedReplicas", 0) != one["spec"]["replicas"]:
+                    left.append(f"{meta['name']}: not yet {one['spec']['replicas']} pods of this revision")
+            elif status["phase"] != "Succeeded":
+                conditions = status.get("conditions", [])
+                if ("Ready", "True") not in [(it["type"], it["status"]) for it in conditions] or "deletionTimestamp" in meta:
+                    states = [[it["restartCount"], it["state"]] for it in status.get("containerStatuses", [])]
+                    left.append(f"{meta['name']}: {json.dumps(states or conditions)}")
         return "\n".join(left)
 
     def wait(self, limit: float = 300) -> float:
@@ -132,10 +141,10 @@ class Stack:
             said = [f"{name}: {line[:300]}" for name in names for line in [text for text in self.log(name).splitlines() if "ERROR" in text][-3:]]
             raise Failed("\n".join([str(failure), *said])) from None
 
-    def log(self, pod: str) -> str:
+    def log(self, pod: str, *flags: str) -> str:
         """Empty while its container does not run."""
         try:
-            return self.kubectl("logs", pod)
+            return self.kubectl("logs", pod, *flags)
         except Failed:
             return ""
 
@@ -190,6 +199,43 @@ class Stack:
         self.kubectl("delete", "pod", "-l", "component=pravega-segmentstore")
         self.wait()
         self.serves()
+
+    def loses_pods(self) -> None:
+        """One of each server."""
+        by_server = {pod["spec"]["containers"][0]["name"]: pod["metadata"]["name"] for pod in self.pods() if pod["status"]["phase"] == "Running"}
+        self.kubectl("delete", "pod", *by_server.values())
+
+    def busiest_node(self) -> str:
+        """Of those without clients."""
+        return max(self.cluster.nodes[1:], key=[pod["spec"]["nodeName"] for pod in self.pods()].count)
+
+    def restarts(self) -> None:
+        """All nodes lose their power and come back. Pods count as ready until their kubelet says otherwise, so that is waited for."""
+        def running() -> set[str]:
+            return {one["containerID"] for pod in self.pods() for one in pod["status"].get("containerStatuses", []) if "running" in one["state"]}
+
+        before = running()
+        for on in (False, True):
+            for node in self.cluster.nodes:
+                self.cluster.power(node, on)
+            time.sleep(5)
+        wait_until("the kubelets miss their containers", 180, lambda: "\n".join(before & running()))
+        self.wait(600)
+        self.serves()
+
+    def endures(self) -> None:
+        """Loses pods and for a while a node as a client writes, and then everything at once."""
+        def losses() -> None:
+            self.loses_pods()
+            self.wait()
+            node = self.busiest_node()
+            self.cluster.misses(node)
+            self.cluster.power(node, on=True)
+
+        with timed("pods and a node are lost"):
+            self.survives(losses)
+        with timed("all nodes are restarted"):
+            self.restarts()
 
     def survives(self, loss: Callable[[], object]) -> None:
         """Something is lost or changed while a client writes; every event that was acknowledged is there afterwards."""

@@ -130,10 +130,10 @@ run addresses "$here/addresses.sh" "$nodes"
 power() { # N
   local off=$state/node-$1/off
   while :; do
-    while [[ -e $off ]]; do sleep 0.2; done
+    while [[ -e $off ]]; do sleep 1; done
     (enclose "node-$1" nsenter --net="/run/netns/node-$1" unshare --mount --uts --pid --fork --kill-child --mount-proc --propagation private \
       "$here/node.sh" "$1" "$nodes") &
-    while [[ ! -e $off ]] && kill -0 $! 2>/dev/null; do sleep 0.2; done
+    while [[ ! -e $off ]] && kill -0 $! 2>/dev/null; do sleep 1; done
     kill -KILL $! 2>/dev/null || true
     wait $! || true
   done

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 from certificates import PASSWORD, Authority, secret
-from cluster import HERE, Cluster, Failed, K, Stack
+from cluster import HERE, Cluster, Failed, K, Stack, wait_until
 
 FILES = HERE.parent.parent / "examples/gallery"
 NAMESPACE = "streams"
@@ -34,13 +34,13 @@ class Surroundings:
     def apply(self, *objects: dict[str, Any]) -> None:
         self.stack.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
 
-    def start(self, program: str, *arguments: object) -> None:
-        """A server at STORE, outside of the Kubernetes cluster; ends with that."""
+    def start(self, program: str, *arguments: object, port: int = PORT) -> None:
+        """A server outside of the Kubernetes cluster; ends with that."""
         path = subprocess.run([HERE / "stores.sh", program], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
         with (self.folder / "log").open("w") as log:
             subprocess.Popen([K, "--sh", path, *map(str, arguments)], stdout=log, stderr=log)
         try:
-            self.cluster.inside("curl", "-s", "-o", "/dev/null", "--retry", 20, "--retry-connrefused", "--retry-delay", 1, f"http://{STORE}/")
+            self.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port},retry=90")
         except Failed:
             raise Failed((self.folder / "log").read_text()[-3000:]) from None
 
@@ -148,8 +148,22 @@ def prometheus(around: Surroundings) -> None:
 
 
 def zones(around: Surroundings, region: str = "eu-1") -> None:
-    for number in range(around.cluster.nodes):
-        around.cluster.kubectl("label", "--overwrite", "node", f"node-{number + 1}", f"topology.kubernetes.io/zone={region}{'abc'[number % 3]}")
+    for number, node in enumerate(around.cluster.nodes):
+        around.cluster.kubectl("label", "--overwrite", "node", node, f"topology.kubernetes.io/zone={region}{'abc'[number % 3]}")
+
+
+def nfs(around: Surroundings) -> None:
+    around.cluster.inside("ip", "address", "add", "10.0.0.2/24", "dev", "switch")
+    around.start("nfs", around.folder, port=2049)
+
+
+def export_is_handed_over(around: Surroundings) -> None:
+    """A new export is root's; segment stores say what to do about that."""
+    def cure() -> list[str]:
+        return re.findall(r"chown -R \d+:\d+", around.stack.log("pravega-pravega-segment-store-0", "-c", "long-term-storage"))
+
+    wait_until("a segment store says that it may not write", 120, lambda: "" if cure() else "it does not")
+    around.cluster.inside(*cure()[0].split(), around.folder / "export")
 
 
 def hdfs(around: Surroundings) -> None:
@@ -162,6 +176,7 @@ class Entry:
     settings: tuple[str, ...] = ()  # where the test's cluster is another than the file's
     steps: tuple[str, ...] = ()     # of the client, beside events
     nodes: int = 4
+    applied: Callable[[Surroundings], None] = lambda _: None
 
 
 # By itself a stream grows after ten minutes.
@@ -180,6 +195,7 @@ ENTRIES = {
     "users": Entry(users, SCALES_SOON, ("watermark", "scale")),
     "tls": Entry(steps=("watermark",)),
     "node-ports": Entry(node_ports),
+    "nfs": Entry(nfs, applied=export_is_handed_over),
     "hdfs": Entry(hdfs, (f"PravegaCluster.spec.pravega.longtermStorage.hdfs.uri=hdfs://{OUTSIDE}:8020/",
                          "PravegaCluster.spec.pravega.longtermStorage.hdfs.replicationFactor=1")),
     "azure": Entry(azure, (f"PravegaCluster.spec.pravega.longtermStorage.azure.endpoint=http://{STORE}/devstoreaccount1",
@@ -190,7 +206,7 @@ ENTRIES = {
 }
 
 
-def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> None:
+def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> Stack:
     entry, file = ENTRIES[name], FILES / f"{name}.yaml"
     stack = Stack(cluster, NAMESPACE, "pravega-pravega-controller")
     cluster.kubectl("create", "namespace", NAMESPACE)
@@ -209,6 +225,7 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> None:
     began = time.monotonic()
     wanted = [one for one in objects if one["kind"] != "Certificate"]
     cluster.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": wanted}))
+    entry.applied(around)
     stack.wait()
     stack.outside = around.outside()
     stack.serves()
@@ -217,5 +234,8 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> None:
     print(f"      {name}: serves after {time.monotonic() - began:.0f} s", flush=True)
     if entry.steps:
         stack.client(*entry.steps)
-    else:
-        stack.recovers()
+    return stack
+
+
+def endures(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> None:
+    serves(cluster, pravegagen, name).endures()

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# stores.sh moto_server|azurite-blob|fake-gcs-server|hdfs: a server that speaks the protocol of S3, Azure's blobs, Cloud Storage or HDFS, from
-# the package of its makers. Prints its path in the cache.
+# stores.sh moto_server|azurite-blob|fake-gcs-server|hdfs|nfs: a server that speaks the protocol of S3, Azure's blobs, Cloud Storage, HDFS or
+# NFS, from the package of its makers or Debian's. Prints its path in the cache.
 set -euo pipefail
 # shellcheck source=lib.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/lib.sh"
@@ -9,6 +9,7 @@ case $1 in
   azurite-blob) made=$home/azurite-3.37.0 program=node_modules/.bin/azurite-blob ;;
   fake-gcs-server) exec "$here/../../scripts/tools" "$1" ;;
   hdfs) made=$home/hadoop-3.3.4 program=hdfs ;;
+  nfs) made=$home/nfs-$(cat "$here"/{nfs.sh,nfs_mount.c} | sha256sum | cut -c 1-10) program=nfs.sh ;;
   *) sed -n '2,3s/^# //p' "$0" >&2; exit 2 ;;
 esac
 if [[ ! -x $made/$program ]]; then
@@ -46,6 +47,14 @@ node datanode.DataNode "$2" &
 node namenode.NameNode "$2"
 END
       chmod +x "$made/hdfs"
+      ;;
+    nfs)
+      mkdir -p "$made" && cd "$made"
+      # Unpacked, not installed: installing would start the server on the machine itself.
+      apt-get download nfs-ganesha{,-vfs} rpcbind 'libntirpc[0-9]*' liburcu8 libwbclient0 libnfsidmap1 libwrap0 libnfs-dev libfuse3-dev
+      for deb in *.deb; do dpkg -x "$deb" .; done
+      cc -O2 -Wall -Werror -D_FILE_OFFSET_BITS=64 -isystem usr/include -o nfs_mount "$here/nfs_mount.c" usr/lib/*/lib{nfs,fuse3}.a
+      cp "$here/nfs.sh" .
       ;;
     azurite-blob) npm install --silent --no-audit --no-fund --prefix "$made" "azurite@${made##*-}" ;;
   esac >&2

@@ -43,7 +43,7 @@ ready() { (($("$here/k" get nodes --no-headers | grep -cw Ready) == nodes)) && "
 until ready >/dev/null 2>&1; do
   kill -0 "$pid" 2>/dev/null || { tail -n 20 "$state/logs/cluster.log" >&2; exit 1; }
   ((SECONDS < 300)) || { echo "not ready after 300 s; see $state/logs" >&2; exit 1; }
-  sleep 0.5
+  sleep 1
 done
 for folder in $groups; do
   for limit in "$folder"/memory.{limit_in_bytes,max}; do
