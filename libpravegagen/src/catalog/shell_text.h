@@ -1,14 +1,25 @@
 // What the shell of the images' start scripts does to a text in JAVA_OPTS.
 #pragma once
 
+#include <array>
 #include <string_view>
 
 #include "text/ascii.h"
 
 namespace pvg {
 
-// What it takes for its own.
-inline constexpr std::string_view kShellSigns = " \t\n\r\v\f\"'`$&;()<>|\\";
+// Where the first sign stands that it takes for its own; npos: nowhere.
+[[nodiscard]] inline std::size_t find_shell_sign(std::string_view text) {
+  static constexpr auto kIsSign = [] {
+    std::array<bool, 256> table{};
+    for (const char c : std::string_view(" \t\n\r\v\f\"'`$&;()<>|\\")) table[static_cast<unsigned char>(c)] = true;
+    return table;
+  }();
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (kIsSign[static_cast<unsigned char>(text[at])]) return at;
+  }
+  return std::string_view::npos;
+}
 
 // Where the first ${NAME} begins, which is a variable of the container; npos: nowhere.
 [[nodiscard]] constexpr std::size_t find_variable(std::string_view text) {

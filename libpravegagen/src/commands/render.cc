@@ -52,7 +52,7 @@ std::string write(const Graph& graph, OutputFormat format) {
   std::string out;
   if (graph.nodes.empty()) return out;
   // What an object usually takes, so that a long text is not copied again and again as it grows.
-  constexpr std::size_t kUsualBytes = 1500;
+  constexpr std::size_t kUsualBytes = 1800;
   out.reserve(kUsualBytes * graph.nodes.size());
   switch (format) {
     case OutputFormat::yaml:

@@ -93,7 +93,7 @@ kube::Service external_service(const ExternalServiceModel& external, const Contr
 }  // namespace
 
 void add_controller(const ControllerModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object object) {
+  const auto add = [&](Role role, kube::Object&& object) {
     graph.add(Component::controller, role, model.workload.origin, std::move(object));
   };
   build::add_account(model.workload, Component::controller, graph);

@@ -105,7 +105,9 @@ kube::Object size_job(const ZookeeperModel& model) {
 }  // namespace
 
 void add_zookeeper(const ZookeeperModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object object) { graph.add(Component::zookeeper, role, model.workload.origin, std::move(object)); };
+  const auto add = [&](Role role, kube::Object&& object) {
+    graph.add(Component::zookeeper, role, model.workload.origin, std::move(object));
+  };
   build::add_account(model.workload, Component::zookeeper, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));
   add(Role::service, service(model.client, model.workload));

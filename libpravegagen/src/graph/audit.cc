@@ -42,8 +42,12 @@ void audit_name(const Node& node, Findings& findings) {
   }
 }
 
-void audit_labels(const TextMap& labels, Findings& findings) {
+// Most labels are those of the object before, or of a pod's owner, of which all has been said.
+void audit_labels(const TextMap& labels, const TextMap& audited, Findings& findings) {
+  if (labels == audited) return;
+  auto same = audited.begin();
   for (const auto& [key, value] : labels) {
+    if (same != audited.end() && same->first == key && (same++)->second == value) continue;
     auto problem = qualified_name_problem(key);
     if (problem) {
       findings.error(Code::illegal_label, findings.path_to_text(key, value), "the label key \"" + key + "\" " + *problem);
@@ -124,8 +128,8 @@ void audit_data(const TextMap& data, Findings& findings) {
 }
 
 // A pod as it is written: with the user's partial template in it, when there is one.
-void audit_template(const kube::PodTemplate& pod, const TextMap& selector, const std::vector<kube::ClaimTemplate>& claims,
-                    Findings& findings) {
+void audit_template(const kube::PodTemplate& pod, const kube::ObjectMeta& owner, const TextMap& selector,
+                    const std::vector<kube::ClaimTemplate>& claims, Findings& findings) {
   // The partial template may also take away what we wrote.
   const bool is_ours = pod.merged.is_null();
   TextMap merged;
@@ -136,7 +140,7 @@ void audit_template(const kube::PodTemplate& pod, const TextMap& selector, const
   }
   const TextMap& labels = is_ours ? pod.metadata.labels : merged;
   audit_selector(selector, labels, findings);
-  audit_labels(labels, findings);
+  audit_labels(labels, owner.labels, findings);
   audit_annotations(is_ours ? pod.metadata.annotations : merged_annotations, findings);
   if (is_ours) {
     detail::audit_pod(pod.spec, claims, findings);
@@ -146,35 +150,31 @@ void audit_template(const kube::PodTemplate& pod, const TextMap& selector, const
   }
 }
 
-// Most objects of a component have the labels of the one before, of which all has been said.
-bool has_labels_of(const Node& node, const Node* before) {
-  return before != nullptr && before->origin == node.origin && kube::metadata(before->object).labels == kube::metadata(node.object).labels;
-}
-
 void audit_object(const Node& node, const Node* before, Findings& findings) {
   audit_name(node, findings);
   const kube::ObjectMeta& meta = kube::metadata(node.object);
-  if (!has_labels_of(node, before)) audit_labels(meta.labels, findings);
+  const TextMap none;
+  audit_labels(meta.labels, before != nullptr && before->origin == node.origin ? kube::metadata(before->object).labels : none, findings);
   audit_annotations(meta.annotations, findings);
   if (const auto* service = std::get_if<kube::Service>(&node.object)) audit_service(*service, findings);
   if (const auto* map = std::get_if<kube::ConfigMap>(&node.object)) audit_data(map->data, findings);
   if (const auto* secret = std::get_if<kube::Secret>(&node.object)) audit_data(secret->string_data, findings);
   if (const auto* set = std::get_if<kube::StatefulSet>(&node.object)) {
-    audit_template(set->pod, set->selector, set->claim_templates, findings);
+    audit_template(set->pod, meta, set->selector, set->claim_templates, findings);
     detail::audit_lasting_pod(at(set->pod.merged, "spec"), findings);
   }
   if (const auto* deployment = std::get_if<kube::Deployment>(&node.object)) {
-    audit_template(deployment->pod, deployment->selector, {}, findings);
+    audit_template(deployment->pod, meta, deployment->selector, {}, findings);
     detail::audit_lasting_pod(at(deployment->pod.merged, "spec"), findings);
   }
-  if (const auto* job = std::get_if<kube::Job>(&node.object)) audit_template(job->pod, {}, {}, findings);
+  if (const auto* job = std::get_if<kube::Job>(&node.object)) audit_template(job->pod, meta, {}, {}, findings);
 }
 
-using Identity = std::tuple<std::string_view, std::string_view, std::string_view>;  // kind, namespace, name
+using Identity = std::tuple<std::string_view, std::string_view, std::string_view>;  // name, kind, namespace
 
 Identity identity(const Node& node) {
   const kube::ObjectMeta& meta = kube::metadata(node.object);
-  return {kube::kind(node.object), meta.namespace_, meta.name};
+  return {meta.name, kube::kind(node.object), meta.namespace_};
 }
 
 // Two resources can make the same object: a PravegaCluster and a BookkeeperCluster with unlucky suffixes. Returns all objects.
@@ -192,7 +192,7 @@ std::set<Identity> audit_unique(const Graph& graph, Mode mode, Diagnostics& diag
 void audit_service_names(const Graph& graph, const std::set<Identity>& objects, Mode mode, Diagnostics& diagnostics) {
   for (const Node& node : graph.nodes) {
     const auto* set = std::get_if<kube::StatefulSet>(&node.object);
-    if (set == nullptr || objects.contains({"Service", set->metadata.namespace_, set->service_name})) continue;
+    if (set == nullptr || objects.contains({set->service_name, "Service", set->metadata.namespace_})) continue;
     Findings findings(node, mode, diagnostics);
     findings.harm(Code::service_missing, {},
                   "the serviceName of " + findings.object_text() + ", \"" + set->service_name +

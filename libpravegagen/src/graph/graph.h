@@ -55,7 +55,7 @@ struct Node {
 struct Graph {
   std::vector<Node> nodes;
 
-  void add(Component component, Role role, const Document* origin, kube::Object object) {
+  void add(Component component, Role role, const Document* origin, kube::Object&& object) {
     nodes.push_back({component, role, origin, std::move(object), {}, nullptr});
   }
 };

@@ -11,7 +11,8 @@ namespace pvg {
 TextList java_options(std::string_view cluster, const TextList& jvm_options, std::initializer_list<const TextMap*> properties) {
   TextList all = merge_jvm_options({"-Dpravegaservice.clusterName=" + std::string(cluster)}, jvm_options);
   for (const TextMap* map : properties) {
-    for (const auto& [name, value] : *map) all.push_back("-D" + name + "=" + value);
+    all.reserve(all.size() + map->size());
+    for (const auto& [name, value] : *map) all.push_back(concat({"-D", name, "=", value}));
   }
   std::sort(all.begin(), all.end());
   return all;
@@ -22,7 +23,7 @@ std::string start_script_text(std::string_view value) {
   while (!value.empty()) {
     const std::size_t variable = std::min(find_variable(value), value.size());
     const std::string_view literal = value.substr(0, variable);
-    if (literal.find_first_of(kShellSigns) == std::string_view::npos) {
+    if (find_shell_sign(literal) == std::string_view::npos) {
       out += literal;
     } else {
       out += '\'';
@@ -40,10 +41,14 @@ std::string start_script_text(TextList options) {
   std::stable_partition(options.begin(), options.end(), [](const std::string& option) { return unlocks_others(option); });
   std::string out;
   for (const std::string& option : options) {
+    if (!out.empty()) out += ' ';
+    if (find_shell_sign(option) == std::string::npos) {
+      out += option;
+      continue;
+    }
     // The name in front of a value stays readable.
     const std::size_t value = option.find('=') + 1;
-    const bool plain_name = option.substr(0, value).find_first_of(kShellSigns) == std::string::npos;
-    if (!out.empty()) out += ' ';
+    const bool plain_name = find_shell_sign(option.substr(0, value)) == std::string::npos;
     out += plain_name ? option.substr(0, value) + start_script_text(std::string_view(option).substr(value)) : start_script_text(option);
   }
   return out;

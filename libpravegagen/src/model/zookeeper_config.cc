@@ -54,20 +54,6 @@ std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports) 
   return out;
 }
 
-std::string env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {
-  std::string out = "#!/usr/bin/env bash\n\n";
-  line(out, "DOMAIN", environment.domain);
-  line(out, "QUORUM_PORT", std::int64_t{ports.quorum});
-  line(out, "LEADER_PORT", std::int64_t{ports.leader_election});
-  line(out, "CLIENT_HOST", environment.client_service);
-  line(out, "CLIENT_PORT", std::int64_t{ports.client});
-  line(out, "ADMIN_SERVER_HOST", environment.admin_server_service);
-  line(out, "ADMIN_SERVER_PORT", std::int64_t{ports.admin_server});
-  line(out, "CLUSTER_NAME", environment.cluster);
-  line(out, "CLUSTER_SIZE", std::int64_t{environment.size});
-  return out;
-}
-
 std::string log4j() {
   return "zookeeper.root.logger=CONSOLE\n"
          "zookeeper.console.threshold=INFO\n"
@@ -86,11 +72,27 @@ std::string log4j_quiet() {
 
 }  // namespace
 
+std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {
+  std::string out = "#!/usr/bin/env bash\n\n";
+  line(out, "DOMAIN", environment.domain);
+  line(out, "QUORUM_PORT", std::int64_t{ports.quorum});
+  line(out, "LEADER_PORT", std::int64_t{ports.leader_election});
+  line(out, "CLIENT_HOST", environment.client_service);
+  line(out, "CLIENT_PORT", std::int64_t{ports.client});
+  line(out, "ADMIN_SERVER_HOST", environment.admin_server_service);
+  line(out, "ADMIN_SERVER_PORT", std::int64_t{ports.admin_server});
+  line(out, "CLUSTER_NAME", environment.cluster);
+  line(out, "CLUSTER_SIZE", std::int64_t{environment.size});
+  return out;
+}
+
 TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {
-  return {{"zoo.cfg", zoo_cfg(config, ports)},
-          {"env.sh", env_sh(ports, environment)},
-          {"log4j.properties", log4j()},
-          {"log4j-quiet.properties", log4j_quiet()}};
+  TextMap files;
+  files.emplace("env.sh", zookeeper_env_sh(ports, environment));
+  files.emplace("log4j-quiet.properties", log4j_quiet());
+  files.emplace("log4j.properties", log4j());
+  files.emplace("zoo.cfg", zoo_cfg(config, ports));
+  return files;
 }
 
 }  // namespace pvg

@@ -30,5 +30,6 @@ struct ZookeeperEnvironment {
 // log4j. The operator writes additionalConfig in random order; here it is sorted.
 [[nodiscard]] TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports,
                                             const ZookeeperEnvironment& environment);
+[[nodiscard]] std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment);
 
 }  // namespace pvg

@@ -21,18 +21,20 @@ std::string_view app_text(App app) {
 }
 
 void add_all(const TextMap& from, TextMap& to) {
-  for (const auto& [key, value] : from) to.set(key, value);
+  if (std::includes(to.begin(), to.end(), from.begin(), from.end())) return;
+  to.merge(std::exchange(to, from));
 }
 
 }  // namespace
 
 TextMap instance_labels(App app, std::string_view component, std::string_view cluster, const Platform& platform) {
-  TextMap out = platform.common_labels;
-  out.set("app.kubernetes.io/instance", cluster);
-  out.set("app.kubernetes.io/managed-by", "pravegagen");
-  out.set("app.kubernetes.io/name", app_text(app));
-  out.set("app.kubernetes.io/part-of", "pravega");
-  if (!component.empty()) out.set("app.kubernetes.io/component", component);
+  TextMap out = {{"app.kubernetes.io/component", component},
+                 {"app.kubernetes.io/instance", cluster},
+                 {"app.kubernetes.io/managed-by", "pravegagen"},
+                 {"app.kubernetes.io/name", app_text(app)},
+                 {"app.kubernetes.io/part-of", "pravega"}};
+  if (component.empty()) out.erase(out.begin());
+  out.merge(platform.common_labels);
   return out;
 }
 
@@ -43,7 +45,7 @@ ComponentLabels labels(App app, std::string_view component, std::string_view clu
   TextMap pod = object;
   add_all(target, pod);
   // The user's labels are of the pods; what selects and what names the instance is not theirs to change.
-  for (const auto& [key, value] : user) pod.emplace(key, value);
+  pod.merge(user);
   return {std::move(object), selector, target, std::move(pod)};
 }
 

@@ -198,7 +198,8 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   model.config = {names::zookeeper_config(resource.name), model.workload.labels.object, zookeeper_config_data(config, ports, environment)};
   // The size and the scripts stay out of the checksum: neither a change of scale nor a better script shall roll the ensemble.
   environment.size = 0;
-  const TextMap rolling = zookeeper_config_data(config, ports, environment);
+  TextMap rolling = model.config.data;
+  rolling.set("env.sh", zookeeper_env_sh(ports, environment));
   model.workload.pod_annotations = value_or_empty(value_or_empty(resource.spec.pod).annotations);
   model.workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
   model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_moved());

@@ -53,7 +53,7 @@ void shell_signs_in_options(const PravegaResource& resource, DecodeContext& cont
   const auto check = [&](const TextMap& options, PathMaker path) {
     for (const auto& [key, value] : options) {
       const std::string_view literal = std::string_view(value).substr(0, find_variable(value));
-      const std::size_t sign = literal.find_first_of(kShellSigns);
+      const std::size_t sign = find_shell_sign(literal);
       if (quotes ? !is_lost_on_shell(value) && !is_lost_on_shell(key) : sign == std::string_view::npos) continue;
       const std::string said =
           quotes ? "the image's start script keeps neither line breaks and tabs nor blanks that follow one another"

@@ -224,10 +224,10 @@ std::span<const KubernetesField> fields_of(KubernetesType type) {
 }
 
 const KubernetesField* find_field(KubernetesType type, std::string_view name) {
-  const std::span<const KubernetesField> fields = fields_of(type);
-  const auto it = std::lower_bound(fields.begin(), fields.end(), name,
-                                   [](const KubernetesField& field, std::string_view wanted) { return field.name() < wanted; });
-  return it == fields.end() || it->name() != name ? nullptr : &*it;
+  for (const KubernetesField& field : fields_of(type)) {
+    if (field.name() == name) return &field;
+  }
+  return nullptr;
 }
 
 }  // namespace pvg

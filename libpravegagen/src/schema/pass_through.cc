@@ -69,7 +69,7 @@ class RoundTrip {
       auto made = given[i] != nullptr ? present(given[i]->value, fields[i]) : absent(fields[i]);
       if (!made) continue;
       const Span key_span = given[i] != nullptr ? given[i]->key_span : Span{};
-      members.push_back({std::string(fields[i].name()), key_span, std::move(*made)});
+      members.make_back([&] { return Member{std::string(fields[i].name()), key_span, std::move(*made)}; });
     }
     return at(Value(std::move(members)), value.span());
   }
@@ -118,6 +118,7 @@ class RoundTrip {
 
   [[nodiscard]] Value one(const Value& value, const KubernetesField& field) const {
     if (field.kind == FieldKind::object) return object(value, field.type);
+    if (field.kind == FieldKind::string) return value;
     if (field.kind == FieldKind::time && value.is_string()) {
       auto text = canonical_time(value.string());
       if (!text) return value;
@@ -141,7 +142,7 @@ class RoundTrip {
     for (const Member& member : value.members()) {
       Value made = one(member.value, field);
       if (made.is_null()) made = at(Value(field.kind == FieldKind::quantity ? "0" : ""), member.value.span());
-      members.push_back({member.key, member.key_span, std::move(made)});
+      members.make_back([&] { return Member{member.key, member.key_span, std::move(made)}; });
     }
     return at(Value(std::move(members)), value.span());
   }

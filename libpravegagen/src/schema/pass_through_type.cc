@@ -132,22 +132,18 @@ std::optional<WholeNumber> whole_number(const Value& value) {
 }
 
 std::optional<std::string> canonical_quantity(const Value& value) {
-  std::string text;
-  switch (value.kind()) {
-    case Kind::string: text = trim_as_go(value.string()); break;
-    case Kind::integer: text = std::to_string(value.integer()); break;
-    case Kind::number: text = go_json_number(value.number()); break;
-    default: return std::nullopt;
-  }
-  const auto quantity = Quantity::parse(text);
+  const auto quantity = quantity_of(&value);
   if (!quantity) return std::nullopt;
   return quantity->text();
 }
 
 std::optional<Quantity> quantity_of(const Value* value) {
-  if (value == nullptr) return std::nullopt;
-  const std::optional<std::string> text = canonical_quantity(*value);
-  return text ? Quantity::parse(*text) : std::nullopt;
+  switch (value == nullptr ? Kind::null : value->kind()) {
+    case Kind::string: return Quantity::parse(trim_as_go(value->string()));
+    case Kind::integer: return Quantity::parse(std::to_string(value->integer()));
+    case Kind::number: return Quantity::parse(go_json_number(value->number()));
+    default: return std::nullopt;
+  }
 }
 
 std::string likely_quantity(std::string_view text) {

@@ -15,6 +15,7 @@ std::string_view trim(std::string_view text) {
 
 std::vector<std::string_view> split(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
+  parts.reserve(1 + static_cast<std::size_t>(std::count(text.begin(), text.end(), separator)));
   for (std::size_t begin = 0;;) {
     const std::size_t end = text.find(separator, begin);
     if (end == std::string_view::npos) {
@@ -35,6 +36,15 @@ std::string join(const std::vector<std::string>& parts, std::string_view separat
     if (&part != &parts.front()) out += separator;
     out += part;
   }
+  return out;
+}
+
+std::string concat(std::initializer_list<std::string_view> parts) {
+  std::size_t size = 0;
+  for (const std::string_view part : parts) size += part.size();
+  std::string out(size, ' ');
+  char* to = out.data();
+  for (const std::string_view part : parts) to += part.copy(to, part.size());
   return out;
 }
 

@@ -1,6 +1,7 @@
 // Small things with text that every layer needs.
 #pragma once
 
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,9 @@ namespace pvg {
 [[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
 
 [[nodiscard]] std::string join(const std::vector<std::string>& parts, std::string_view separator);
+
+// With one allocation, where a chain of + takes several.
+[[nodiscard]] std::string concat(std::initializer_list<std::string_view> parts);
 
 // ASCII letters only.
 [[nodiscard]] std::string lower_case(std::string_view text);

@@ -18,7 +18,7 @@ template <typename T>
 SharedList<T> moved_tail(std::vector<T>& stack, std::size_t first) {
   SharedList<T> tail;
   tail.reserve(stack.size() - first);
-  for (std::size_t i = first; i < stack.size(); ++i) tail.push_back(std::move(stack[i]));
+  for (std::size_t i = first; i < stack.size(); ++i) tail.emplace_back(std::move(stack[i]));
   stack.erase(stack.begin() + static_cast<std::ptrdiff_t>(first), stack.end());
   return tail;
 }
@@ -63,6 +63,8 @@ bool DocumentBuilder::open(bool is_map, Span span) {
   if (frames_.size() >= limits_.depth) {
     return refuse(Code::too_deep, span, "mappings and lists are nested more than " + std::to_string(limits_.depth) + " deep", "");
   }
+  members_.reserve(kFewKeys);
+  frames_.reserve(kFewKeys);
   Frame& frame = frames_.emplace_back();
   frame.slot = is_map ? Slot::key : Slot::item;
   frame.span = span;

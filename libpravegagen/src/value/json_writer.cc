@@ -6,6 +6,7 @@
 #include "text/utf8.h"
 #include "value/go_number.h"
 #include "value/sink.h"
+#include "value/words.h"
 
 namespace pvg {
 
@@ -28,28 +29,12 @@ void put_escape(TextAppender& out, unsigned char c) {
   }
 }
 
-// From the offset on, eight bytes at a time: where a byte comes that JSON escapes or that is not ASCII, or the end is
-// near.
-std::size_t skip_plain(std::string_view text, std::size_t offset) {
-  constexpr std::uint64_t kOnes = 0x0101010101010101U;
-  constexpr std::uint64_t kHighBits = kOnes * 0x80U;
-  const auto has_zero = [](std::uint64_t word) { return (word - kOnes) & ~word; };
-  for (; offset + 8 <= text.size(); offset += 8) {
-    std::uint64_t bytes = 0;
-    std::memcpy(&bytes, text.data() + offset, sizeof bytes);
-    const std::uint64_t controls = (bytes - kOnes * 0x20U) & ~bytes;
-    const std::uint64_t quotes = has_zero(bytes ^ (kOnes * '"')) | has_zero(bytes ^ (kOnes * '\\'));
-    if (((bytes | controls | quotes) & kHighBits) != 0) break;
-  }
-  return offset;
-}
-
 // With room for two bytes more behind it.
 void add_text(TextAppender& out, std::string_view text) {
   constexpr std::size_t kLongestEscape = 6;
   out.add("\"");
   std::size_t kept = 0;  // up to here the text is in the output
-  for (std::size_t i = skip_plain(text, 0); i < text.size();) {
+  for (std::size_t i = skip_unescaped(text, 0); i < text.size();) {
     const auto c = static_cast<unsigned char>(text[i]);
     if (c >= 0x20 && c < 0x80 && c != '"' && c != '\\') {
       ++i;
@@ -68,7 +53,7 @@ void add_text(TextAppender& out, std::string_view text) {
       put_escape(out, c);
     }
     kept = ++i;
-    i = skip_plain(text, i);
+    i = skip_unescaped(text, i);
   }
   out.need(text.size() - kept + 3);
   out.put(text.substr(kept));

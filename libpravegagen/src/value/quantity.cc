@@ -166,7 +166,7 @@ std::string combine(const std::string& a, const std::string& b, bool subtract) {
 
 }  // namespace
 
-Quantity::Quantity(bool negative, const std::string& digits, std::int64_t exponent, Form form) : form_(form) {
+Quantity::Quantity(bool negative, std::string_view digits, std::int64_t exponent, Form form) : form_(form) {
   const std::size_t first = digits.find_first_not_of('0');
   if (first == std::string::npos) return;
   const std::size_t last = digits.find_last_not_of('0');
@@ -175,8 +175,29 @@ Quantity::Quantity(bool negative, const std::string& digits, std::int64_t expone
   negative_ = negative;
 }
 
+// What nearly all amounts are: 1 to 999 alone or with m, Mi or Gi. That is their canonical text, and 64 bits hold them.
+std::optional<Quantity> Quantity::parse_usual(std::string_view text) {
+  std::uint64_t number = 0;
+  std::size_t length = 0;
+  for (; length < text.size() && is_digit(text[length]); ++length) number = 10 * number + static_cast<unsigned>(text[length] - '0');
+  const std::string_view suffix = text.substr(length);
+  const bool binary = suffix == "Mi" || suffix == "Gi";
+  if (length == 0 || length > 3 || text[0] == '0' || !(binary || suffix.empty() || suffix == "m")) return std::nullopt;
+  if (binary) number <<= suffix == "Mi" ? 20U : 30U;
+  char digits[20];
+  const std::string_view amount(digits, std::to_chars(digits, std::end(digits), number).ptr);
+  Quantity quantity(false, amount, suffix == "m" ? -3 : 0, binary ? Form::binary_si : Form::decimal_si);
+  quantity.written_ = text;
+  return quantity;
+}
+
 std::optional<Quantity> Quantity::parse(std::string_view text) {
-  if (text.empty()) return std::nullopt;
+  std::optional<Quantity> quantity = parse_usual(text);
+  if (!quantity && !text.empty()) quantity = parse_any(text);
+  return quantity;
+}
+
+std::optional<Quantity> Quantity::parse_any(std::string_view text) {
   const std::optional<Parts> parts = split(text);
   if (!parts) return std::nullopt;
   const std::optional<Scale> scale = interpret(parts->suffix);

@@ -43,8 +43,10 @@ class Quantity {
   friend bool operator==(const Quantity& a, const Quantity& b) { return (a <=> b) == std::strong_ordering::equal; }
 
  private:
-  Quantity(bool negative, const std::string& digits, std::int64_t exponent, Form form);
+  Quantity(bool negative, std::string_view digits, std::int64_t exponent, Form form);
 
+  [[nodiscard]] static std::optional<Quantity> parse_usual(std::string_view text);
+  [[nodiscard]] static std::optional<Quantity> parse_any(std::string_view text);
   void round_up_to_nano();
   void cap_at_int64();
   [[nodiscard]] std::int64_t scaled_value(std::int64_t exponent) const;

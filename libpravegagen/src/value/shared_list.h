@@ -70,11 +70,22 @@ class SharedList {
   void push_back(T item) { emplace_back(std::move(item)); }
   template <typename... Arguments>
   T& emplace_back(Arguments&&... arguments) {
+    return make_back([&] { return T(std::forward<Arguments>(arguments)...); });
+  }
+  // What the function returns is made in its place. It may look at the items.
+  template <typename Function>
+  T& make_back(Function make) {
     const std::size_t count = size();
-    if (block_ == nullptr || count == block_->capacity || is_shared()) own(count < kFewest ? kFewest : 2 * count);
-    T* const made = std::construct_at(items(block_) + count, std::forward<Arguments>(arguments)...);
-    ++block_->size;
-    return *made;
+    if (block_ == nullptr) block_ = allocate(kFewest);
+    if (count == block_->capacity || is_shared()) {
+      T item = make();
+      own(std::max(kFewest, 2 * count));
+      append(std::move(item));
+    } else {
+      ::new (items(block_) + count) T(make());
+      ++block_->size;
+    }
+    return items(block_)[count];
   }
   T* erase(const T* from, const T* to) {
     const std::size_t first = static_cast<std::size_t>(from - std::as_const(*this).begin());
@@ -114,7 +125,11 @@ class SharedList {
     return ::new (memory) Block{{1}, 0, capacity};
   }
   static void release(Block* block) noexcept {
-    if (block == nullptr || block->owners.fetch_sub(1, std::memory_order_acq_rel) != 1) return;
+    if (block != nullptr) leave(block);
+  }
+  [[gnu::noinline]] static void leave(Block* block) noexcept {
+    // The only owner need not lock the count.
+    if (block->owners.load(std::memory_order_acquire) != 1 && block->owners.fetch_sub(1, std::memory_order_acq_rel) != 1) return;
     std::destroy_n(items(block), block->size);
     block->~Block();
     ::operator delete(block);
@@ -126,13 +141,14 @@ class SharedList {
   void own(std::size_t capacity) {
     if (block_ == nullptr) {
       if (capacity > 0) block_ = allocate(capacity);
-      return;
+    } else if (is_shared() || capacity > block_->capacity) {
+      reallocate(capacity);
     }
-    const bool shared = is_shared();
-    if (!shared && capacity <= block_->capacity) return;
+  }
+  [[gnu::noinline]] void reallocate(std::size_t capacity) {
     SharedList other;
     other.block_ = allocate(std::max(capacity, block_->size));
-    if (shared) {
+    if (is_shared()) {
       for (const T& item : std::as_const(*this)) other.append(item);
     } else {
       for (std::size_t i = 0; i < block_->size; ++i) other.append(std::move(items(block_)[i]));

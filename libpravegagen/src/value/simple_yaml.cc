@@ -16,6 +16,7 @@ using What = YamlPiece::What;
 constexpr std::size_t kLongestLine = 1000;
 // No resource is as long; the pieces of what is would take more memory than libyaml does.
 constexpr std::size_t kLongestText = 1U << 20U;
+constexpr std::size_t kUsualPiece = 6;  // bytes
 
 bool is_letter_or_digit(char c) { return is_letter(c) || is_digit(c); }
 
@@ -29,6 +30,7 @@ class SimpleReader {
   std::optional<std::vector<YamlPiece>> read() {
     const auto is_plain = [](char c) { return (c >= ' ' && c <= '~') || c == '\n'; };
     if (text_.size() > kLongestText || !std::all_of(text_.begin(), text_.end(), is_plain)) return std::nullopt;
+    pieces_.reserve(text_.size() / kUsualPiece);
     while (line_begin_ < text_.size()) {
       line_end_ = std::min(text_.find('\n', line_begin_), text_.size());
       if (!read_line()) return std::nullopt;

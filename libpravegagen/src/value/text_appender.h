@@ -27,19 +27,20 @@ class TextAppender {
     std::memcpy(at_, text.data(), text.size());  // NOLINT(clang-analyzer-core.NonNullParamChecker): need() made room
     at_ += text.size();
   }
-  void blanks(std::size_t count) {
+  void blanks(std::size_t count) { at_ = blanks(at_, count); }
+  [[nodiscard]] static char* blanks(char* at, std::size_t count) {
     // A fixed size is a few stores; what is too much is written over.
     if (count <= kSlack) {
-      std::memset(at_, ' ', kSlack);
+      std::memset(at, ' ', kSlack);
     } else {
-      std::memset(at_, ' ', count);
+      std::memset(at, ' ', count);
     }
-    at_ += count;
+    return at + count;
   }
 
-  // For what fills the room itself: where the next byte goes, and how many were filled.
+  // For what fills the room itself: where the next byte goes.
   [[nodiscard]] char* cursor() { return at_; }
-  void advance(std::size_t bytes) { at_ += bytes; }
+  void move_to(char* at) { at_ = at; }
 
   // Asks for the room itself.
   void add(std::string_view text) {
@@ -62,7 +63,7 @@ class TextAppender {
   static constexpr std::size_t kSlack = 32;
   static constexpr std::size_t kStep = 1024;
 
-  void grow(std::size_t bytes) {
+  [[gnu::noinline]] void grow(std::size_t bytes) {
     const std::size_t used = size();
     out_.resize(used + bytes + kSlack + kStep);
     at_ = out_.data() + used;

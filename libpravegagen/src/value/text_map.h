@@ -24,9 +24,9 @@ class TextMap {
 
   TextMap() noexcept = default;
   // Of entries with one key the first counts.
-  TextMap(std::initializer_list<value_type> entries) {
+  TextMap(std::initializer_list<std::pair<std::string_view, std::string_view>> entries) {
     entries_.reserve(entries.size());
-    for (const value_type& entry : entries) emplace(entry.first, entry.second);
+    for (const auto& [key, text] : entries) emplace(key, text);
   }
 
   // Likewise. One by one, entries in no order would move those behind them each time.
@@ -42,6 +42,8 @@ class TextMap {
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
 
   [[nodiscard]] const_iterator find(std::string_view key) const {
+    constexpr std::size_t kFew = 16;  // among which lengths tell most keys apart
+    if (size() <= kFew) return std::find_if(begin(), end(), [&](const value_type& entry) { return entry.first == key; });
     const const_iterator at = lower_bound(key);
     return at != end() && at->first == key ? at : end();
   }
@@ -53,8 +55,7 @@ class TextMap {
     const std::string_view name(key);
     const const_iterator at = lower_bound(name);
     if (at != end() && at->first == name) return {at, false};
-    return {insert(static_cast<std::size_t>(at - begin()), std::string(std::forward<Key>(key)), std::string(std::forward<Text>(text))),
-            true};
+    return {insert(static_cast<std::size_t>(at - begin()), std::forward<Key>(key), std::forward<Text>(text)), true};
   }
   // Adds the entry, or gives the one that is there another text.
   template <typename Text>
@@ -66,7 +67,20 @@ class TextMap {
   const_iterator erase(const_iterator at) { return entries_.erase(at); }
   // Adds what is not there yet.
   void merge(const TextMap& other) {
-    for (const value_type& entry : other) emplace(entry.first, entry.second);
+    const auto before = [](const value_type& a, const value_type& b) { return a.first < b.first; };
+    if (empty()) entries_ = other.entries_;
+    if (begin() == other.begin() || std::includes(begin(), end(), other.begin(), other.end(), before)) return;
+    SharedList<value_type> both;
+    both.reserve(size() + other.size());
+    const_iterator next = other.begin();
+    for (const value_type& own : *this) {
+      for (; next != other.end() && next->first <= own.first; ++next) {
+        if (next->first != own.first) both.emplace_back(*next);
+      }
+      both.emplace_back(own);
+    }
+    for (; next != other.end(); ++next) both.emplace_back(*next);
+    entries_ = std::move(both);
   }
 
   friend bool operator==(const TextMap&, const TextMap&) = default;
@@ -78,7 +92,7 @@ class TextMap {
     if (at != end() && at->first == key) {
       entries_[place].second = std::move(text);
     } else {
-      insert(place, std::string(key), std::move(text));
+      insert(place, key, std::move(text));
     }
   }
   [[nodiscard]] const_iterator lower_bound(std::string_view key) const {
@@ -86,10 +100,15 @@ class TextMap {
     if (!empty() && (end() - 1)->first < key) return end();
     return std::lower_bound(begin(), end(), key, [](const value_type& entry, std::string_view wanted) { return entry.first < wanted; });
   }
-  const_iterator insert(std::size_t place, std::string key, std::string text) {
-    entries_.emplace_back(std::move(key), std::move(text));
+  template <typename Key, typename Text>
+  const_iterator insert(std::size_t place, Key&& key, Text&& text) {
+    value_type& last = entries_.emplace_back(std::forward<Key>(key), std::forward<Text>(text));
     value_type* const all = entries_.begin();
-    std::rotate(all + place, all + entries_.size() - 1, all + entries_.size());
+    if (all + place != &last) {
+      value_type entry = std::move(last);
+      std::move_backward(all + place, &last, &last + 1);
+      all[place] = std::move(entry);
+    }
     return all + place;
   }
 

@@ -1,6 +1,9 @@
 #include "value/value.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <memory>
+#include <stdexcept>
 
 namespace pvg {
 
@@ -17,35 +20,82 @@ std::string_view kind_text(Kind kind) {
   return "nothing (null)";
 }
 
-Value::Value(Map value) : data_(std::move(value)) {}
+Value::Value(std::string_view value) : string_(value), kind_(Kind::string) {}
+
+Value::Value(const Value& other) : span_(other.span_), kind_(other.kind_) {
+  switch (kind_) {
+    case Kind::string: std::construct_at(&string_, other.string_); break;
+    case Kind::list: std::construct_at(&items_, other.items_); break;
+    case Kind::map: std::construct_at(&members_, other.members_); break;
+    default: scalar_ = other.scalar_;
+  }
+}
+
+// The other one is null afterwards.
+Value::Value(Value&& other) noexcept : span_(other.span_), kind_(std::exchange(other.kind_, Kind::null)) {
+  const auto take = [](auto& to, auto& from) {
+    std::construct_at(&to, std::move(from));
+    std::destroy_at(&from);
+  };
+  switch (kind_) {
+    case Kind::string: take(string_, other.string_); break;
+    case Kind::list: take(items_, other.items_); break;
+    case Kind::map: take(members_, other.members_); break;
+    default: scalar_ = other.scalar_;
+  }
+  other.scalar_ = {};
+}
+
+Value& Value::operator=(Value&& other) noexcept {
+  if (this == &other) return *this;
+  const Value former(std::move(*this));  // the other one may be a part of it
+  return *std::construct_at(this, std::move(other));
+}
+
+void Value::destroy() noexcept {
+  switch (kind_) {
+    case Kind::string: std::destroy_at(&string_); break;
+    case Kind::list: std::destroy_at(&items_); break;
+    default: std::destroy_at(&members_);
+  }
+}
+
+void Value::wrong_kind() {
+#ifdef __cpp_exceptions
+  throw std::logic_error("a value is of another kind than was asked for");
+#else
+  std::abort();
+#endif
+}
 
 Value Value::map(std::initializer_list<Entry> members) {
   Map map;
   map.reserve(members.size());
-  for (const Entry& entry : members) map.push_back({std::string(entry.key), {}, std::move(entry.value)});
+  for (const Entry& entry : members) map.make_back([&] { return Member{std::string(entry.key), {}, std::move(entry.value)}; });
   return Value(std::move(map));
 }
 
 Value Value::list(std::initializer_list<Item> items) {
   List list;
   list.reserve(items.size());
-  for (const Item& item : items) list.push_back(std::move(item.value));
+  for (const Item& item : items) list.emplace_back(std::move(item.value));
   return Value(std::move(list));
 }
 
 const Value* Value::find(std::string_view key) const {
-  const Map* map = std::get_if<Map>(&data_);
-  if (map == nullptr) return nullptr;
-  const auto it = std::find_if(map->begin(), map->end(), [&](const Member& m) { return m.key == key; });
-  return it == map->end() ? nullptr : &it->value;
+  if (!is_map()) return nullptr;
+  for (const Member& member : members_) {
+    if (member.key == key) return &member.value;
+  }
+  return nullptr;
 }
 
 Value* Value::find(std::string_view key) {
-  Map* map = std::get_if<Map>(&data_);
-  if (map == nullptr) return nullptr;
-  const Map& members = *map;
-  const auto it = std::find_if(members.begin(), members.end(), [&](const Member& m) { return m.key == key; });
-  return it == members.end() ? nullptr : &(*map)[static_cast<std::size_t>(it - members.begin())].value;
+  if (!is_map()) return nullptr;
+  for (std::size_t i = 0; i < members_.size(); ++i) {
+    if (std::as_const(members_)[i].key == key) return &members_[i].value;
+  }
+  return nullptr;
 }
 
 std::string_view Value::text_at(std::string_view key) const {
@@ -54,18 +104,19 @@ std::string_view Value::text_at(std::string_view key) const {
 }
 
 void Value::set(std::string_view key, Value value) {
-  if (is_null()) data_ = Map();
+  if (is_null()) {
+    std::construct_at(&members_);
+    kind_ = Kind::map;
+  }
   if (Value* old = find(key)) {
     *old = std::move(value);
   } else {
-    members().push_back({std::string(key), {}, std::move(value)});
+    members().make_back([&] { return Member{std::string(key), {}, std::move(value)}; });
   }
 }
 
 void Value::erase(std::string_view key) {
-  if (Map* map = std::get_if<Map>(&data_)) {
-    erase_if(*map, [&](const Member& m) { return m.key == key; });
-  }
+  if (is_map()) erase_if(members_, [&](const Member& m) { return m.key == key; });
 }
 
 bool Value::empty() const {
@@ -79,7 +130,15 @@ bool Value::empty() const {
 
 bool operator==(const Value& a, const Value& b) {
   if (a.kind() != b.kind()) return false;
-  if (!a.is_map()) return a.data_ == b.data_;
+  switch (a.kind()) {
+    case Kind::null: return true;
+    case Kind::boolean: return a.boolean() == b.boolean();
+    case Kind::integer: return a.integer() == b.integer();
+    case Kind::number: return a.number() == b.number();
+    case Kind::string: return a.string() == b.string();
+    case Kind::list: return a.items() == b.items();
+    case Kind::map: break;
+  }
   if (a.members().size() != b.members().size()) return false;
   // Mostly in one order, where nothing need be looked for.
   return std::equal(a.members().begin(), a.members().end(), b.members().begin(), [&](const Member& m, const Member& same) {

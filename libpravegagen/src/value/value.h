@@ -13,7 +13,6 @@
 #include <variant>
 #include <vector>
 
-#include "text/copy_guard.h"
 #include "text/field_path.h"
 #include "text/source.h"
 #include "value/shared_list.h"
@@ -32,16 +31,24 @@ class Value {
   using List = SharedList<Value>;
   using Map = SharedList<Member>;  // in written order; keys are unique, the readers see to it
 
-  Value() = default;
+  Value() noexcept : scalar_{} {}
   Value(bool value);
   Value(std::int64_t value);
   Value(std::int32_t value);
   Value(double value);
-  Value(std::string value);
+  Value(const std::string& value);
+  Value(std::string&& value);
   Value(std::string_view value);
   Value(const char* value);
   Value(List value);
   Value(Map value);
+  Value(const Value& other);
+  Value(Value&& other) noexcept;
+  Value& operator=(const Value& other) { return *this = Value(other); }
+  Value& operator=(Value&& other) noexcept;
+  ~Value() {
+    if (kind_ >= Kind::string) destroy();
+  }
 
   // What a literal is written with. The elements of an initializer list are constant; these can be moved from all the same,
   // so that a literal of literals copies nothing.
@@ -50,22 +57,22 @@ class Value {
   [[nodiscard]] static Value map(std::initializer_list<Entry> members);
   [[nodiscard]] static Value list(std::initializer_list<Item> items);
 
-  [[nodiscard]] Kind kind() const { return static_cast<Kind>(data_.index()); }
+  [[nodiscard]] Kind kind() const { return kind_; }
   [[nodiscard]] bool is_null() const { return kind() == Kind::null; }
   [[nodiscard]] bool is_map() const { return kind() == Kind::map; }
   [[nodiscard]] bool is_list() const { return kind() == Kind::list; }
   [[nodiscard]] bool is_string() const { return kind() == Kind::string; }
 
   // Each needs the kind it names.
-  [[nodiscard]] bool boolean() const { return std::get<bool>(data_); }
-  [[nodiscard]] std::int64_t integer() const { return std::get<std::int64_t>(data_); }
-  [[nodiscard]] double number() const { return std::get<double>(data_); }
-  [[nodiscard]] const std::string& string() const { return std::get<std::string>(data_); }
-  [[nodiscard]] std::string& string() { return std::get<std::string>(data_); }
-  [[nodiscard]] const List& items() const { return std::get<List>(data_); }
-  [[nodiscard]] List& items() { return std::get<List>(data_); }
-  [[nodiscard]] const Map& members() const { return std::get<Map>(data_); }
-  [[nodiscard]] Map& members() { return std::get<Map>(data_); }
+  [[nodiscard]] bool boolean() const { return as(Kind::boolean, scalar_.boolean); }
+  [[nodiscard]] std::int64_t integer() const { return as(Kind::integer, scalar_.integer); }
+  [[nodiscard]] double number() const { return as(Kind::number, scalar_.number); }
+  [[nodiscard]] const std::string& string() const { return as(Kind::string, string_); }
+  [[nodiscard]] std::string& string() { return as(Kind::string, string_); }
+  [[nodiscard]] const List& items() const { return as(Kind::list, items_); }
+  [[nodiscard]] List& items() { return as(Kind::list, items_); }
+  [[nodiscard]] const Map& members() const { return as(Kind::map, members_); }
+  [[nodiscard]] Map& members() { return as(Kind::map, members_); }
 
   // The member's value, or nullptr: also when this is no mapping.
   [[nodiscard]] const Value* find(std::string_view key) const;
@@ -87,8 +94,29 @@ class Value {
   friend bool operator==(const Value& a, const Value& b);
 
  private:
-  std::variant<CopyGuard, bool, std::int64_t, double, std::string, List, Map> data_;  // CopyGuard is null
+  union Scalar {
+    std::int64_t integer;
+    double number;
+    bool boolean;
+  };
+
+  template <typename T>
+  [[nodiscard]] T& as(Kind kind, T& held) const {
+    if (kind_ != kind) wrong_kind();
+    return held;
+  }
+  [[noreturn]] static void wrong_kind();
+  void destroy() noexcept;
+
+  // No std::variant: most values that end are null or have been moved from, and that costs one comparison here.
+  union {
+    Scalar scalar_;
+    std::string string_;
+    List items_;
+    Map members_;
+  };
   Span span_;
+  Kind kind_ = Kind::null;
 };
 
 struct Member {
@@ -113,15 +141,16 @@ struct Value::Entry {
 };
 
 // Here, as they need a complete Member.
-inline Value::Value(bool value) : data_(value) {}
-inline Value::Value(std::int64_t value) : data_(value) {}
-inline Value::Value(std::int32_t value) : data_(static_cast<std::int64_t>(value)) {}
-inline Value::Value(double value) : data_(value) {}
-inline Value::Value(std::string value) : data_(std::move(value)) {}
-inline Value::Value(std::string_view value) : data_(std::string(value)) {}
-inline Value::Value(const char* value) : data_(std::string(value)) {}
-inline Value::Value(List value) : data_(std::move(value)) {}
-inline void Value::push_back(Value value) { std::get<List>(data_).push_back(std::move(value)); }
+inline Value::Value(bool value) : scalar_{.boolean = value}, kind_(Kind::boolean) {}
+inline Value::Value(std::int64_t value) : scalar_{.integer = value}, kind_(Kind::integer) {}
+inline Value::Value(std::int32_t value) : Value(std::int64_t{value}) {}
+inline Value::Value(double value) : scalar_{.number = value}, kind_(Kind::number) {}
+inline Value::Value(const std::string& value) : string_(value), kind_(Kind::string) {}
+inline Value::Value(std::string&& value) : string_(std::move(value)), kind_(Kind::string) {}
+inline Value::Value(const char* value) : Value(std::string_view(value)) {}
+inline Value::Value(List value) : items_(std::move(value)), kind_(Kind::list) {}
+inline Value::Value(Map value) : members_(std::move(value)), kind_(Kind::map) {}
+inline void Value::push_back(Value value) { items().emplace_back(std::move(value)); }
 
 // A deep copy with every span set to the given one.
 [[nodiscard]] Value with_span(Value value, Span span);

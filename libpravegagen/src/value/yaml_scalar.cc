@@ -9,6 +9,7 @@
 #include "text/ascii.h"
 #include "text/trim.h"
 #include "text/utf8.h"
+#include "value/words.h"
 #include "value/yaml_writer.h"
 
 namespace pvg {
@@ -49,6 +50,7 @@ constexpr std::array<Start, 256> kStarts = [] {
 
 std::uint8_t classes_of(std::string_view text) {
   std::uint8_t all = 0;
+#pragma GCC unroll 8
   for (const char c : text) all |= kClasses[static_cast<unsigned char>(c)];
   return all;
 }
@@ -69,6 +71,8 @@ bool all_printable(std::string_view text) {
   }
   return true;
 }
+
+constexpr std::size_t kLongestKeyword = 5;
 
 // Null, boolean, merge key and default value, in every spelling that some reader takes.
 bool is_keyword(std::string_view text) {
@@ -134,14 +138,11 @@ bool looks_like_number(std::string_view text) {
 bool ends_early(std::string_view text) {
   const char last = text.back();
   if (last == ' ' || last == ':') return true;
-  for (std::size_t i = 0; i + 1 < text.size(); ++i) {
-    if ((text[i] == ':' && text[i + 1] == ' ') || (text[i] == ' ' && text[i + 1] == '#')) return true;
-  }
-  return false;
+  return text.find(": ") != std::string_view::npos || text.find(" #") != std::string_view::npos;
 }
 
 // Whether what begins like this text is no string, if it is a scalar at all.
-bool resolves_to_other(std::string_view text) {
+[[gnu::noinline]] bool resolves_to_other(std::string_view text) {
   switch (kStarts[static_cast<unsigned char>(text.front())]) {
     case Start::safe: return false;
     case Start::indicator: return true;
@@ -151,22 +152,12 @@ bool resolves_to_other(std::string_view text) {
   return true;
 }
 
-template <typename Word>
-Word load(const char* bytes) {
-  Word word = 0;
-  std::memcpy(&word, bytes, sizeof word);
-  return word;
-}
-
 // High bits that are set when one of eight bytes has a class, and for some marks that have none: what is below '-', is
 // ':' or is not below DEL. Carries and borrows reach other bytes only from one of those.
 std::uint64_t marks(std::uint64_t bytes) {
-  constexpr std::uint64_t kOnes = 0x0101010101010101U;
-  constexpr std::uint64_t kHighBits = kOnes * 0x80U;
-  const std::uint64_t below = (bytes - kOnes * '-') & ~bytes;
-  const std::uint64_t without_colon = bytes ^ (kOnes * ':');
-  const std::uint64_t colon = (without_colon - kOnes) & ~without_colon;
-  const std::uint64_t above = bytes | (bytes + kOnes);
+  const std::uint64_t below = bytes - kOnes * '-';
+  const std::uint64_t colon = (bytes ^ (kOnes * ':')) - kOnes;
+  const std::uint64_t above = bytes + kOnes;  // but for 0xFF, which the others find
   return (below | colon | above) & kHighBits;
 }
 
@@ -193,6 +184,34 @@ void put_escape(TextAppender& out, std::uint32_t c) {
   }
 }
 
+bool copy_if_unmarked(char* to, std::string_view text) {
+  const std::size_t size = text.size();
+  const char* const from = text.data();
+  if (size < 4) {
+    std::uint8_t classes = 0;
+    for (std::size_t i = 0; i < size; ++i) {
+      to[i] = from[i];
+      classes |= kClasses[static_cast<unsigned char>(from[i])];
+    }
+    return classes == 0;
+  }
+  if (size < 8) {
+    const auto low = word_at<std::uint32_t>(from);
+    const auto high = word_at<std::uint32_t>(from + size - 4);
+    std::memcpy(to, &low, sizeof low);
+    std::memcpy(to + size - 4, &high, sizeof high);
+    return marks(low | (std::uint64_t{high} << 32U)) == 0;
+  }
+  for (std::size_t i = 0; i + 8 < size; i += 8) {
+    const auto bytes = word_at<std::uint64_t>(from + i);
+    std::memcpy(to + i, &bytes, sizeof bytes);
+    if (marks(bytes) != 0) return false;
+  }
+  const auto bytes = word_at<std::uint64_t>(from + size - 8);
+  std::memcpy(to + size - 8, &bytes, sizeof bytes);
+  return marks(bytes) == 0;
+}
+
 }  // namespace
 
 bool needs_quotes(std::string_view text) {
@@ -206,33 +225,9 @@ bool needs_quotes(std::string_view text) {
 }
 
 bool copy_if_plain(char* to, std::string_view text) {
-  const std::size_t size = text.size();
-  const char* const from = text.data();
-  if (size == 0 || resolves_to_other(text)) return false;
-  if (size < 4) {
-    std::uint8_t classes = 0;
-    for (std::size_t i = 0; i < size; ++i) {
-      to[i] = from[i];
-      classes |= kClasses[static_cast<unsigned char>(from[i])];
-    }
-    return classes == 0;
-  }
-  if (size < 8) {
-    const auto low = load<std::uint32_t>(from);
-    const auto high = load<std::uint32_t>(from + size - 4);
-    std::memcpy(to, &low, sizeof low);
-    std::memcpy(to + size - 4, &high, sizeof high);
-    return marks(low | (std::uint64_t{high} << 32U)) == 0;
-  }
-  std::uint64_t found = 0;
-  for (std::size_t i = 0; i + 8 < size; i += 8) {
-    const auto bytes = load<std::uint64_t>(from + i);
-    std::memcpy(to + i, &bytes, sizeof bytes);
-    found |= marks(bytes);
-  }
-  const auto bytes = load<std::uint64_t>(from + size - 8);
-  std::memcpy(to + size - 8, &bytes, sizeof bytes);
-  return (found | marks(bytes)) == 0;
+  if (text.empty() || !copy_if_unmarked(to, text)) return false;
+  const Start start = kStarts[static_cast<unsigned char>(text.front())];
+  return start == Start::safe || (start == Start::word && text.size() > kLongestKeyword) || !resolves_to_other(text);
 }
 
 void add_quoted(TextAppender& out, std::string_view text) {
@@ -242,7 +237,7 @@ void add_quoted(TextAppender& out, std::string_view text) {
   for (std::size_t i = 0; i < text.size();) {
     const char c = text[i];
     if ((kClasses[static_cast<unsigned char>(c)] & (kTab | kBreak | kControl | kHigh)) == 0 && c != '"' && c != '\\') {
-      ++i;
+      i = skip_unescaped(text, i + 1);
       continue;
     }
     const std::size_t length = utf8_length_at(text, i);

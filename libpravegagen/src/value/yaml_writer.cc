@@ -19,30 +19,31 @@ constexpr std::size_t kUsualDepth = 16;
 
 }  // namespace
 
+YamlWriter::YamlWriter(std::string& out) : out_(out) { outside_.reserve(kUsualDepth); }
+
 void YamlWriter::begin_map() { open(Holder::map); }
 void YamlWriter::end_map() { close("{}"); }
 void YamlWriter::begin_list() { open(Holder::list); }
 void YamlWriter::end_list() { close("[]"); }
 
 void YamlWriter::key(std::string_view name) {
-  // Some bytes more: a line break before, a colon behind.
-  out_.need(name.size() + level_.indent + 8);
-  begin_entry();
-  if (copy_if_plain(out_.cursor(), name) && name.size() <= kLongestSimpleKey) {
-    out_.advance(name.size());
-    out_.put(':');
+  char* const at = begin_entry(name.size());
+  place_ = Place::after_key;
+  if (copy_if_plain(at, name) && name.size() <= kLongestSimpleKey) {
+    at[name.size()] = ':';
+    out_.move_to(at + name.size() + 1);
   } else {
+    out_.move_to(at);
     unusual_key(name);
   }
-  place_ = Place::after_key;
 }
 
 void YamlWriter::plain_key(std::string_view name) {
-  out_.need(name.size() + level_.indent + 8);
-  begin_entry();
-  out_.put(name);
-  out_.put(':');
+  char* const at = begin_entry(name.size());
   place_ = Place::after_key;
+  at[name.size()] = ':';
+  out_.move_to(at + name.size() + 1);
+  name.copy(at, name.size());
 }
 
 void YamlWriter::null() { plain("null"); }
@@ -64,71 +65,71 @@ void YamlWriter::number(double value) {
 }
 
 void YamlWriter::string(std::string_view value) {
-  begin_scalar(value.size());
-  if (copy_if_plain(out_.cursor(), value)) {
-    out_.advance(value.size());
-  } else {
-    unusual_string(value);
-  }
-  end_line();
+  char* const at = begin_scalar(value.size());
+  if (copy_if_plain(at, value)) return end_line(at + value.size());
+  out_.move_to(at);
+  unusual_string(value);
+  out_.need(1);
+  end_line(out_.cursor());
 }
 
 void YamlWriter::plain(std::string_view text) {
-  begin_scalar(text.size());
-  out_.put(text);
-  end_line();
+  char* const at = begin_scalar(text.size());
+  end_line(at + text.copy(at, text.size()));
 }
 
-void YamlWriter::open(Holder holder) {
+inline void YamlWriter::open(Holder holder) {
   Level level{holder, true, level_.indent};
   if (level_.holder == Holder::list) {
-    out_.need(level_.indent + 8);
-    begin_entry();
-    out_.put("- ");
+    out_.move_to(begin_item(0));
     place_ = Place::after_dash;
     level.indent += 2;
   } else if (level_.holder == Holder::map && holder == Holder::map) {
     level.indent += 2;
   }
-  if (outside_.empty()) outside_.reserve(kUsualDepth);
   outside_.push_back(level_);
   level_ = level;
 }
 
-void YamlWriter::close(std::string_view empty_form) {
+inline void YamlWriter::close(std::string_view empty_form) {
   const bool empty = level_.empty;
   level_ = outside_.back();
   outside_.pop_back();
   if (empty) {
     if (place_ == Place::after_key) out_.add(" ");
-    out_.add(empty_form);
-    end_line();
+    out_.need(empty_form.size() + 1);
+    out_.put(empty_form);
+    end_line(out_.cursor());
   } else if (level_.holder == Holder::document) {
     out_.finish();
   }
 }
 
-// Brings the output to the column where a key or a dash begins; the caller has asked for the room.
-void YamlWriter::begin_entry() {
+// Where a key or a dash begins, with room for that many bytes and the signs around them. The cursor is handed on and not kept in out_: a
+// compiler must read a member anew after each byte that is written.
+inline char* YamlWriter::begin_entry(std::size_t bytes) {
+  const std::size_t indent = level_.indent;
+  const Place place = place_;
+  out_.need(indent + bytes + 8);
   level_.empty = false;
-  if (place_ == Place::after_key) out_.put('\n');
-  if (place_ != Place::after_dash) out_.blanks(level_.indent);
-  place_ = Place::line_start;
+  char* at = out_.cursor();
+  if (place == Place::after_key) *at++ = '\n';
+  return place == Place::after_dash ? at : TextAppender::blanks(at, indent);
 }
 
-// With room for that many bytes behind it.
-void YamlWriter::begin_scalar(std::size_t bytes) {
-  out_.need(level_.indent + bytes + 8);
-  if (level_.holder == Holder::list) {
-    begin_entry();
-    out_.put("- ");
-  } else if (level_.holder == Holder::map) {
-    out_.put(' ');
-  }
+char* YamlWriter::begin_item(std::size_t bytes) { return std::copy_n("- ", 2, begin_entry(bytes)); }
+
+inline char* YamlWriter::begin_scalar(std::size_t bytes) {
+  if (level_.holder == Holder::list) return begin_item(bytes);
+  out_.need(bytes + 2);
+  char* at = out_.cursor();
+  if (level_.holder == Holder::map) *at++ = ' ';
+  return at;
 }
 
-void YamlWriter::end_line() {
-  out_.add("\n");
+inline void YamlWriter::end_line(char* at) {
+  *at = '\n';
+  out_.move_to(at + 1);
   place_ = Place::line_start;
   if (level_.holder == Holder::document) out_.finish();
 }

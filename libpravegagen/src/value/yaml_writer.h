@@ -18,7 +18,7 @@ namespace pvg {
 class YamlWriter {
  public:
   // Appends to out, which must outlive the writer. A document stands there when its root is complete, not before.
-  explicit YamlWriter(std::string& out) : out_(out) {}
+  explicit YamlWriter(std::string& out);
 
   void begin_map();
   void key(std::string_view name);
@@ -48,9 +48,10 @@ class YamlWriter {
 
   void open(Holder holder);
   void close(std::string_view empty_form);
-  void begin_entry();
-  void begin_scalar(std::size_t bytes);
-  void end_line();
+  char* begin_entry(std::size_t bytes);
+  char* begin_item(std::size_t bytes);
+  char* begin_scalar(std::size_t bytes);
+  void end_line(char* at);
   void plain(std::string_view text);
   void block(std::string_view text);
   void unusual_key(std::string_view name);
