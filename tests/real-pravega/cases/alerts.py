@@ -1,6 +1,7 @@
 """Each rendered alert under a real Prometheus: it fires in its case, and no alert fires that the case is not for."""
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import operator
 import re
@@ -11,6 +12,7 @@ from suite import faults
 from suite.context import Context
 from suite.faults import Fault
 from suite.inputs import ROOT
+from suite.manifests import ManifestError
 from suite.prometheus import Prometheus
 
 INPUT = ROOT / "golden/hardened/monitoring/input.yaml"
@@ -19,7 +21,7 @@ HOLD = 60  # seconds that a fault lasts at least, so that alerts come that wait 
 # An error of Pravega's log is counted for a minute, which is 20 minutes here, so a single one sets off the first. The other one looks back on
 # six hours, so it stays after its case.
 ANYWHERE = {"LongTermStorageFails", "LongTermStorageFullSoon"}
-PATIENCE = 300  # seconds until an alert must have fired
+PATIENCE = 480  # seconds until an alert must have fired: a trend of six hours turns in one, and is then watched for another
 DISK = "512m"
 
 
@@ -30,7 +32,8 @@ def memory(limit: str) -> dict[str, object]:
 # Less memory and cache than by default, so that they can be filled; delays that fit the time.
 SPECS = {"ZookeeperCluster": {"pod": {"resources": memory("1Gi")}}, "BookkeeperCluster": {"resources": memory("2Gi"), "options": {"lostBookieRecoveryDelay": "30"}},
          "PravegaCluster": {"pravega": {"controllerResources": memory("1Gi"), "segmentStoreResources": memory("1536Mi"),
-                                        "options": {"pravegaservice.cache.size.max": "134217728", "metrics.dynamicCache.eviction.duration.minutes": "1"}}}}
+                                        "options": {"pravegaservice.cache.size.max": "134217728", "metrics.dynamicCache.eviction.duration.minutes": "1",
+                                                    "writer.flush.threshold.milliseconds": "5000"}}}}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -53,7 +56,8 @@ CASES = (
     Case("disks fill", faults.filled(data_zk_0=85, ledger_bk_bookie_0=85, journal_bk_bookie_1=85, index_bk_bookie_2=85),
          "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
     Case("two bookies have full disks", faults.filled(ledger_bk_bookie_0=95, ledger_1_bk_bookie_0=95, ledger_bk_bookie_1=95, ledger_1_bk_bookie_1=95),
-         "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable"),
+         "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable",
+         "SegmentContainersMissing"),  # one that writes finds too few bookies, and stops
     Case("a segment container is offline", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing"),
     Case("the Job that writes ZooKeeper's size fails", faults.failed_job, "ZookeeperSizeNotWritten"),
     Case("leaders are lost again and again", faults.elections, "ZookeeperElections"),
@@ -112,6 +116,10 @@ def fired(prometheus: Prometheus, since: float) -> dict[str, float]:
 
 def settle(ctx: Context, prometheus: Prometheus, ignored: set[str]) -> list[str]:
     """Waits until all pods are ready again and all alerts gone; those that do not go."""
+    with contextlib.suppress(ManifestError):
+        ctx.cluster.expect_ready(ctx.options.timeout)
+    for worker in ctx.cluster.of("controller"):  # one whose session of ZooKeeper has expired closes its ports, and is rightly started again
+        worker.problems = [problem for problem in worker.problems if "liveness" not in problem]
     ctx.cluster.expect_ready(ctx.options.timeout)
     end = time.monotonic() + ctx.options.timeout
     while left := sorted({series["metric"]["alertname"] for series in prometheus.query("ALERTS")} - ignored):

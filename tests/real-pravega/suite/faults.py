@@ -183,6 +183,7 @@ def memory_held(ctx: Context, prometheus: Prometheus) -> Iterator[None]:
         shutil.copy(ctx.store.classes / "hold.jar", worker.container.root / "opt")
         sizes = [int(prometheus.alerts[f"{name}{what}"]["expr"].rsplit(" ", 1)[1]) * 101 // 100 for what in ("HeapNearlyFull", "MemoryNearLimit")]
         pid = worker.container.processes()[0]
+        worker.container.run(["jcmd", str(pid), "GC.run"], 120)  # bookies ignore System.gc()
         said = worker.container.run(["jcmd", str(pid), "JVMTI.agent_load", "/opt/hold.jar", f"{sizes[0]},{sizes[1]}"], 120)
         ctx.cluster.note(f"{worker.pod.name} holds {sizes}: {said}")
         held.append(worker)
