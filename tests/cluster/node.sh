@@ -10,6 +10,8 @@ mkdir -p "$own"/{lib,log,logs}
 
 hostname "$node"
 ip link set lo up
+# The network outlives a loss of power, and cables of former pods would keep the routes to their addresses from new ones.
+for cable in $(ip -brief link | grep -o '^veth[^@]*'); do ip link delete "$cable" || true; done
 ip address replace "$ip/24" dev eth0
 ip link set eth0 up
 ip route replace default via "$master"

@@ -15,7 +15,7 @@ group=pravegagen-$(basename -- "$state")
 built=$("$here/build.sh")
 SECONDS=0
 exec 9>"$state.lock"
-flock --nonblock 9 || { echo "it runs already: $state" >&2; exit 1; }
+flock --wait 30 9 || { echo "it runs already: $state" >&2; exit 1; }
 groups=$(group_folders "$group")
 
 clean() {

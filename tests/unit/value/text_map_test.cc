@@ -36,6 +36,12 @@ TEST(TextMap, EmplaceKeepsWhatIsThereAndSetDoesNot) {
   EXPECT_EQ(text(map), "a=2 b=4 ");
 }
 
+TEST(TextMap, MergeKeepsWhatIsThere) {
+  TextMap map = {{"b", "own"}, {"d", "own"}};
+  map.merge({{"a", "1"}, {"b", "2"}, {"c", "3"}, {"e", "4"}});
+  EXPECT_EQ(map, (TextMap{{"a", "1"}, {"b", "own"}, {"c", "3"}, {"d", "own"}, {"e", "4"}}));
+}
+
 TEST(TextMap, FindsWhatIsThere) {
   const TextMap map = {{"a", "1"}, {"c", "3"}};
   EXPECT_EQ(map.find("b"), map.end());

@@ -57,6 +57,15 @@ TEST(Value, EraseOfWhatIsNotThereDoesNothing) {
   EXPECT_EQ(text, Value("a"));
 }
 
+TEST(Value, MayBecomeAPartOfItself) {
+  Value value = Value::map({{"a", Value::list({"a text that is too long to stand in its string"})}});
+  value = std::move(*value.find("a"));
+  value = value.items().front();
+  EXPECT_EQ(value.string(), "a text that is too long to stand in its string");
+}
+
+TEST(Value, RefusesToBeReadAsAnotherKind) { EXPECT_THROW(static_cast<void>(Value(1).string()), std::logic_error); }
+
 TEST(Value, Empty) {
   EXPECT_TRUE(Value().empty());
   EXPECT_TRUE(Value::list({}).empty());
