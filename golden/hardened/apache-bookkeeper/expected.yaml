@@ -713,6 +713,10 @@ spec:
           IFS=, read -ra folders <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
           cookie=${folders[-1]}/current/VERSION
           id=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie" 2>/dev/null) || true
+          # DbLedgerStorage of 4.14 keeps its index among the ledgers, whatever it is told, and newer ones want as many folders for both.
+          if [[ $BK_ledgerStorageClass == *.DbLedgerStorage ]] && ! grep -qs "^indexDirs: .*$BK_indexDirectories\"" "$cookie"; then
+              BK_indexDirectories=$BK_ledgerDirectories
+          fi
           export BK_bookieId=${id:-${HOSTNAME%%.*}-$RANDOM}
           export BK_metadataServiceUri=zk://${ZK_URL//,/;}$cluster/ledgers
           for name in ${!BK_@}; do
@@ -732,7 +736,7 @@ spec:
               sleep 1
           done
           # A cookie of BookKeeper 4.14 does not say where the index is, and newer bookies then look for it among the ledgers.
-          if [ -n "$id" ] && ! grep -q '^indexDirs:' "$cookie"; then
+          if [[ $id && $BK_indexDirectories != "$BK_ledgerDirectories" ]] && ! grep -q '^indexDirs:' "$cookie"; then
               text=$(cat "$cookie" && printf 'indexDirs: "1\\t%s"' "$BK_indexDirectories")
               zookeeper set "$cluster/ledgers/cookies/$id" "$text"
               for folder in "${folders[@]}"; do
