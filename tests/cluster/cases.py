@@ -175,6 +175,7 @@ ALL = {
     "smaller": Case(smaller, 5),
     "secrets": Case(credentials.follows, 1),
     "operators": Case(moves.from_operators, 2),
+    "update": Case(moves.update),
     "upgrades": Case(moves.upgrades, 1),
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),

@@ -4,12 +4,14 @@ from __future__ import annotations
 import json
 import pathlib
 import shlex
+import subprocess
 
-from cluster import HERE, Cluster, Failed, Stack, timed
+from cluster import HERE, Cluster, Failed, K, Stack, timed
 from pages import Typist
 
 CONFIG, ZK, BK, PV = (f"{kind}.spec" for kind in ("RenderConfig", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster"))
 TWO_COPIES = {f'{PV}.pravega.options["bookkeeper.{size}.size"]': "2" for size in ("ensemble", "write.quorum", "ack.quorum")}
+FIRST = "69744f7"  # the commit whose users every release must take over
 POLICIES = {f"{CONFIG}.networkPolicy.enabled": True}
 
 
@@ -33,7 +35,8 @@ class Owner:
             self.stack.serves()
 
     def runs(self, words: str) -> None:
-        self.typist.types(f"{self.command(f'{words} -o script')} > script.sh\nbash script.sh --yes pravega\n")
+        name = self.stack.controller.removesuffix("-pravega-controller")
+        self.typist.types(f"{self.command(f'{words} -o script')} > script.sh\nbash script.sh --yes {name}\n")
 
     def plans(self) -> None:
         self.runs("plan --from-cluster")
@@ -70,6 +73,26 @@ def from_operators(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         owner.settings[f"{PV}.pravega.segmentStoreSecurityContext.runAsUser"] = 1000
         owner.plans()
         owner.stack.serves()
+
+
+def update(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    """What the first pravegagen made of the README's example is taken over as the changelog has it; ZooKeeper keeps its majority."""
+    owner = Owner(cluster, pravegagen, {})
+    owner.stack = Stack(cluster, "streams", "pv-pravega-controller")
+    then = f"git -C {shlex.quote(str(HERE))} show {FIRST}:golden/hardened/minimal"
+    with timed(f"the objects of {FIRST} serve"):
+        owner.typist.types(f"{then}/input.yaml > cluster.yaml\nkubectl create namespace streams\n"
+                           f"{then}/expected.yaml | kubectl apply --server-side -f -\n")
+        owner.stack.wait()
+        owner.stack.serves()
+    owner.typist.types("pravegagen validate --old cluster.yaml cluster.yaml\n")
+    counts = cluster.state / "ready-members"
+    with counts.open("w") as file:
+        subprocess.Popen([K, "-n", "streams", "get", "statefulset/zk", "--watch", "-o", "jsonpath={.status.readyReplicas},"], stdout=file,
+                         stderr=subprocess.DEVNULL)  # ends with the cluster
+    owner.changes("taken over", {})
+    if set(counts.read_text().split(",")[:-1]) != {"2", "3"}:
+        raise Failed(f"members of ZooKeeper are to restart one by one; ready were {counts.read_text()}")
 
 
 def upgrades(cluster: Cluster, pravegagen: pathlib.Path) -> None:

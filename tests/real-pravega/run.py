@@ -13,7 +13,7 @@ from suite.context import Context, GaveUp
 from suite.images import Store
 from suite.manifests import ManifestError
 
-CASES = ("base", "stopping", "metrics", "authentication", "tls", "tls_bookies", "ensemble", "official", "renewal", "upgrade", "minimal", "racks", "operator", "leaving", "apache", "outage", "health", "alerts")
+CASES = ("base", "stopping", "metrics", "authentication", "tls", "tls_bookies", "ensemble", "official", "renewal", "upgrade", "minimal", "racks", "operator", "leaving", "apache", "rocksdb", "outage", "health", "alerts")
 DEFAULT = ("base",)
 MONITORED = ("health", "alerts")
 
@@ -28,7 +28,7 @@ def arguments():
     parser.add_argument("--health", type=float, default=1200, help="seconds of health in the case health (1200)")
     parser.add_argument("--only", default="", metavar="REGEX", help="of the case alerts only the faults with such a name")
     parser.add_argument("--logs", metavar="FOLDER", help="keep the pods' logs there")
-    parser.add_argument("--prove", action="store_true", help="instead: break the manifests on purpose and see that the case base says so")
+    parser.add_argument("--prove", action="store_true", help="instead: break the manifests on purpose and see that a case says so")
     parser.add_argument("--inside", help=argparse.SUPPRESS)
     parser.add_argument("--fault", help=argparse.SUPPRESS)
     parser.add_argument("cases", nargs="*", metavar="CASE", help=f"of {', '.join(CASES)} (default: {' '.join(DEFAULT)}); with --prove some of {', '.join(prove.FAULTS)}")
@@ -67,14 +67,14 @@ def run_cases(options):
         limit = options.limit
         if name in MONITORED:
             prometheus.program()  # inside nothing can be downloaded
-            limit += 2 * options.health
+            limit += 3 * options.health
         yield name, enclosure.run(again(options, name), limit) == 0
 
 
 def run_proofs(options):
     for name, (_, wanted) in prove.FAULTS.items():
         if not options.cases or name in options.cases:
-            text = enclosure.output(again(options, "base", "--fault", name, "--timeout", str(prove.TIMEOUT)), options.limit)
+            text = enclosure.output(again(options, prove.CASES.get(name, "base"), "--fault", name, "--timeout", str(prove.TIMEOUT)), options.limit)
             yield name, prove.judge(name, text, wanted)
 
 

@@ -1,5 +1,8 @@
-"""Breaks the manifests on purpose and sees that the case `base` says so."""
+"""Breaks the manifests on purpose and sees that a case says so."""
 import re
+
+from . import keys
+from .enclosure import FOLDER
 
 
 def _item(items, kind, name):
@@ -23,6 +26,10 @@ def _spec(kind, name, *path, value):
     return change
 
 
+def _certificate_of_another(items):
+    items.append(keys.secret(FOLDER / "other-keys", "zk-tls", "streams", ("other-client", "other-headless")))
+
+
 TIMEOUT = 240  # seconds until pods must be ready
 STORE, CONTROLLER = "pv-pravega-segmentstore", "pv-pravega-controller"
 CONTAINER = ("spec", "template", "spec", "containers", 0)
@@ -43,7 +50,12 @@ FAULTS = {
     "claim": (_spec("StatefulSet", "bk-bookie", *CONTAINER, "volumeMounts", value=[{"name": "conf", "mountPath": "/opt/bookkeeper/conf"},
                     {"name": "index", "mountPath": "/bk/index"}, {"name": "journal", "mountPath": "/bk/journal"},
                     {"name": "ledger", "mountPath": "/bk"}]), "is not on a volume of its own|CrashLoopBackOff"),
+    "user": (_spec("StatefulSet", "zk", "spec", "template", "spec", "securityContext", value={"runAsUser": 2000}), "zk-0: CrashLoopBackOff"),
+    "path": (_replace("ConfigMap", "bk-bookie", "BK_ledgerDirectories", "/bk/ledgers-1", "/ledgers-1"), r"bk-bookie-\d: CrashLoopBackOff"),
+    "heap": (_replace("ConfigMap", "bk-bookie", "BOOKIE_MEM_OPTS", "-Xms256m -Xmx512m", "-Xmx4m"), r"bk-bookie-\d: CrashLoopBackOff"),
+    "certificate-name": (_certificate_of_another, r"not ready in time: .*zk-\d"),
 }
+CASES = {"certificate-name": "tls"}  # the others are put into base
 
 
 def change_of(name):
