@@ -17,8 +17,10 @@ std::string_view default_in_image(const Property& property) {
   for (const Directories& kind : {kLedgerDirectories, kJournalDirectories, kIndexDirectories}) {
     if (kind.option == property.key()) return kind.default_path;
   }
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kImage = {
-      {{"useHostNameAsBookieID", "true"}, {"pravegaservice.dataLog.impl.name", "BOOKKEEPER"}, {"pravegaservice.container.count", "4"}}};
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kImage = {{{"useHostNameAsBookieID", "true"},
+                                                                                    {"pravegaservice.dataLog.impl.name", "BOOKKEEPER"},
+                                                                                    {"pravegaservice.container.count", "4"},
+                                                                                    {"dataLogDir", "/data"}}};
   for (const auto& [key, value] : kImage) {
     if (key == property.key()) return value;
   }
@@ -33,7 +35,7 @@ bool only_adds_directories(const Property& property, std::string_view before, st
 bool says_where_data_is(std::string_view member) {
   constexpr std::array<std::string_view, 9> kPlaces = {"claimName", "bucket", "container", "prefix", "configUri",
                                                        "uri",       "root",   "server",    "path"};
-  return std::find(kPlaces.begin(), kPlaces.end(), member) != kPlaces.end();
+  return std::count(kPlaces.begin(), kPlaces.end(), member) + std::count(kStorageVariables.begin(), kStorageVariables.end(), member) > 0;
 }
 
 }  // namespace pvg

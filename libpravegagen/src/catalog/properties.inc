@@ -1575,7 +1575,7 @@ zookeeper(server, int32, "connection_throttle_tokens").otherwise("0").since(r(6)
     .note("0 disables throttling; docs name connectionMaxTokens"),
 zookeeper(server, boolean, "connection_throttle_weight_enabled").otherwise("false").since(r(6)),
 zookeeper(server, path, "dataDir").since(r(4)).effect(Effect::rendered, 0).note("operator-forced: /data"),
-zookeeper(server, path, "dataLogDir").immutable(Immutable::unknown).since(r(4))
+zookeeper(server, path, "dataLogDir").immutable(Immutable::data).since(r(4))
     .note("defaults to dataDir; data location"),
 zookeeper(server, boolean, "datadir.autocreate").otherwise("true").strict().since(r(5))
     .note("a new member does not start with false"),

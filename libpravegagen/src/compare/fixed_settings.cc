@@ -12,6 +12,8 @@ namespace pvg {
 
 namespace {
 
+constexpr std::string_view kCountedDirectories = "DbLedgerStorage tells where a ledger is by the number of directories";
+
 // An option under any of its names, of which the oldest wins.
 Named given_option(const TextMap& options, const Property& property) {
   for (const PropertyAlias& alias : aliases_of(property)) {
@@ -61,13 +63,15 @@ std::vector<OptionChange> option_changes(Product product, const TextMap& before,
     const std::string_view before_value = was.value.value_or(otherwise);
     const std::string_view after_value = is.value.value_or(otherwise);
     if (before_value == after_value) continue;
-    if (may_add_directories && only_adds_directories(property, before_value, after_value)) continue;
+    const bool is_longer = only_adds_directories(property, before_value, after_value);
+    const bool counts_directories = is_longer && option(after, kLedgerStorageOption) == kDbLedgerStorage;
+    if (may_add_directories && is_longer && !counts_directories) continue;
     const bool is_ledger_storage = property.key() == kLedgerStorageOption;
     if (is_ledger_storage && is_same_ledger_storage(before_value, after_value)) continue;
     std::string message = property.secret ? std::string("is another one") : changed_text(was, is, otherwise);
-    message += ": " + std::string(reason_of(property));
+    message += ": " + std::string(counts_directories ? kCountedDirectories : reason_of(property));
     std::string hint = property.secret ? "keep it" : was.value ? "write \"" + std::string(*was.value) + "\"" : "take it out again";
-    if (is_ledger_storage) hint += ", or " + std::string(kNewBookies);
+    if (is_ledger_storage || counts_directories) hint += ", or " + std::string(kNewBookies);
     out.push_back({std::string(is.name), property.immutable != Immutable::unknown, std::move(message), std::move(hint)});
   }
   return out;

@@ -21,7 +21,8 @@ struct OptionChange {
   std::string hint;
 };
 
-// What the entry point writes over an option anyway does not count; nor, when that is said, more directories for ledgers.
+// What the entry point writes over an option anyway does not count; nor, when that is said, more directories for ledgers where
+// their storage can take them.
 [[nodiscard]] std::vector<OptionChange> option_changes(Product product, const TextMap& before, const TextMap& after,
                                                        bool may_add_directories);
 

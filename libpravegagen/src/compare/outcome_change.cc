@@ -9,6 +9,7 @@
 #include "compare/fixed_fields.h"
 #include "compare/left_files.h"
 #include "compare/tree_difference.h"
+#include "compare/workload_change.h"
 #include "graph/write_node.h"
 #include "value/json_writer.h"
 #include "value/quantity.h"
@@ -71,6 +72,7 @@ class Comparison {
     }
     if (kind == "StatefulSet") claim_templates();
     if (kind == "StatefulSet") files();
+    if (kind == "StatefulSet" || kind == "Deployment") autoscaling();
     if (kind == "StatefulSet" && before_.node->component == Component::bookie) bookies();
     if (kind == "PersistentVolumeClaim") claim();
     if (kind == "ConfigMap") cluster_variable();
@@ -171,6 +173,18 @@ class Comparison {
   void files() {
     const std::optional<ChangeProblem> problem = left_files(before_, after_, {});
     if (problem) add(Code::left_files, "spec.template.spec.securityContext", text_of(before_) + " " + problem->message, problem->hint);
+    if (const std::optional<ChangeProblem> moved = moved_directory(before_, after_)) {
+      add(Code::moved_storage, "volumeMounts", "data loss: " + moved->message, moved->hint);
+    }
+  }
+
+  // The API server takes 1 for a number that is taken away.
+  void autoscaling() {
+    const std::int64_t count = replicas_of(before_).value_or(0);
+    if (count < 2 || replicas_of(after_)) return;
+    add(Code::count_dropped, "spec.replicas",
+        "applied as it is, it leaves one of the " + std::to_string(count) + " pods of " + text_of(before_) + " until the autoscaler acts",
+        "go by pravegagen plan, which hands the number over", Severity::warning);
   }
 
   // Of a rack-aware cluster also those that a zone loses to another.

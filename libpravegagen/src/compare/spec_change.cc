@@ -1,12 +1,14 @@
 #include "compare/spec_change.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 #include "catalog/immutable_options.h"
+#include "catalog/jvm_options.h"
 #include "catalog/properties.h"
 #include "compare/fixed_settings.h"
 #include "compare/tree_difference.h"
@@ -159,21 +161,63 @@ void check_storage(const PravegaResource& before, const PravegaResource& after, 
     if (below.empty()) continue;
     const auto* last = std::get_if<std::string>(&below.parts().back());
     const bool is_kind = below.parts().size() == 1;
-    if (last == nullptr || (!is_kind && !says_where_data_is(*last))) continue;
+    if (last == nullptr || (!is_kind && !says_where_data_is(*last) && *last != "endpoint")) continue;
     FieldPath at = path;
     for (const PathPart& part : below.parts()) {
       if (const auto* key = std::get_if<std::string>(&part)) at = at / std::string_view(*key);
     }
-    report(std::move(at), "long-term storage is in another place");
+    if (*last == "endpoint") {
+      reporter.add(Severity::warning, Code::moved_storage, *after.document, std::move(at),
+                   "long-term storage is looked for at another address", "see that it is the same store, or copy the data first");
+    } else {
+      report(std::move(at), "long-term storage is in another place");
+    }
   }
 }
 
-void check_options(Product product, const TextMap& before, const TextMap& after, const Document& document, const FieldPath& options,
-                   Reporter& reporter) {
+// The options of a server, wherever they are written. One that is in no other place is missed at `home`.
+struct Options {
+  TextMap values;
+  FieldPath home;
+  std::map<std::string, FieldPath> elsewhere = {};
+
+  void add(std::string_view name, std::string_view value, FieldPath path) {
+    if (values.emplace(name, value).second) elsewhere.emplace(name, std::move(path));
+  }
+  [[nodiscard]] FieldPath path_of(const std::string& name) const { return elsewhere.contains(name) ? elsewhere.at(name) : home / name; }
+};
+
+Options options_in(const PravegaResource& resource) {
+  const PravegaSpec& pravega = pravega_of(resource);
+  Options out{options_of(resource), pravega_options_path()};
+  for (const auto& [name, value] : value_or_empty(value_or_empty(value_or_empty(pravega.longterm_storage).custom).options)) {
+    out.add(name, value, pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::custom, &CustomStorage::options>() / name);
+  }
+  const auto add_properties = [&](const std::optional<TextList>& list, PathMaker path) {
+    for (const std::string& option : single_jvm_options(value_or_empty(list))) {
+      const std::size_t equals = option.find('=');
+      if (option.starts_with("-D") && equals != std::string::npos) out.add(option.substr(2, equals - 2), option.substr(equals + 1), path());
+    }
+  };
+  add_properties(pravega.segment_store_jvm_options, &pravega_path<&PravegaSpec::segment_store_jvm_options>);
+  add_properties(pravega.controller_jvm_options, &pravega_path<&PravegaSpec::controller_jvm_options>);
+  return out;
+}
+
+Options options_in(const BookkeeperResource& resource) { return {value_or_empty(resource.spec.options), bookkeeper_options_path()}; }
+
+Options options_in(const ZookeeperResource& resource) {
+  return {value_or_empty(value_or_empty(resource.spec.config).additional_config),
+          field_path<&ZookeeperClusterSpec::config, &ZookeeperConfig::additional_config>()};
+}
+
+template <typename Spec>
+void check_options(Product product, const Resource<Spec>& before, const Resource<Spec>& after, Reporter& reporter) {
+  const Options options = options_in(after);
   // The way to more directories is known (rollout.h), but for the operators, whose webhook refuses it.
-  for (OptionChange& change : option_changes(product, before, after, !reporter.is_operators())) {
-    reporter.add(change.is_certain ? Severity::error : Severity::warning, Code::immutable_option, document, options / change.name,
-                 std::move(change.message), std::move(change.hint));
+  for (OptionChange& change : option_changes(product, options_in(before).values, options.values, !reporter.is_operators())) {
+    reporter.add(change.is_certain ? Severity::error : Severity::warning, Code::immutable_option, *after.document,
+                 options.path_of(change.name), std::move(change.message), std::move(change.hint));
   }
 }
 
@@ -213,9 +257,7 @@ void check_pravega(const PravegaResource& before, const PravegaLinks& old_links,
                  field_path<&PravegaClusterSpec::zookeeper_uri>(), reporter);
   check_storage(before, after, reporter);
   check_layout(before, after, reporter);
-  check_options(Product::pravega, value_or_empty(value_or_empty(before.spec.pravega).options),
-                value_or_empty(value_or_empty(after.spec.pravega).options), *after.document,
-                field_path<&PravegaClusterSpec::pravega, &PravegaSpec::options>(), reporter);
+  check_options(Product::pravega, before, after, reporter);
 }
 
 void check_bookkeeper(const BookkeeperResource& before, const BookkeeperLinks& old_links, const BookkeeperResource& after,
@@ -223,8 +265,7 @@ void check_bookkeeper(const BookkeeperResource& before, const BookkeeperLinks& o
   check_cluster_version(before, after, reporter);
   check_ensemble(before.spec.zookeeper_uri, old_links.zookeeper, after.spec.zookeeper_uri, links.zookeeper, *after.document,
                  field_path<&BookkeeperClusterSpec::zookeeper_uri>(), reporter);
-  check_options(Product::bookkeeper, value_or_empty(before.spec.options), value_or_empty(after.spec.options), *after.document,
-                field_path<&BookkeeperClusterSpec::options>(), reporter);
+  check_options(Product::bookkeeper, before, after, reporter);
   const std::string old_env(trim(value_or_empty(before.spec.env_vars)));
   const std::string env(trim(value_or_empty(after.spec.env_vars)));
   if (old_env != env) {
@@ -255,6 +296,7 @@ void check_quorum_tls(const ZookeeperResource& before, const ZookeeperResource& 
 
 void check_zookeeper(const ZookeeperResource& before, const ZookeeperResource& after, Reporter& reporter) {
   check_quorum_tls(before, after, reporter);
+  check_options(Product::zookeeper, before, after, reporter);
   check_version(value_or_empty(before.spec.image).tag, *after.document, value_or_empty(after.spec.image).tag,
                 field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(), reporter);
   const std::int32_t was = before.spec.replicas.value_or(3);

@@ -59,7 +59,32 @@ void compare_claims(const ComparedObject& before, const ComparedObject& after, W
   out.lost_claims = without(old_names, names);
 }
 
+const Value::List& mounts_of(const ComparedObject& workload) {
+  const Value::List& containers = items(at(workload.tree, {"spec", "template", "spec", "containers"}));
+  return containers.empty() ? containers : items(at(containers.front(), "volumeMounts"));
+}
+
+std::string place_of(const Value& mount) {
+  const std::string folder(mount.text_at("subPath"));
+  return (folder.empty() ? "the root" : "the folder " + folder) + " of the volume " + std::string(mount.text_at("name"));
+}
+
 }  // namespace
+
+std::optional<ChangeProblem> moved_directory(const ComparedObject& before, const ComparedObject& after) {
+  const std::vector<std::string> claims = claim_templates(after);
+  for (const Value& was : mounts_of(before)) {
+    if (std::find(claims.begin(), claims.end(), was.text_at("name")) == claims.end()) continue;
+    for (const Value& is : mounts_of(after)) {
+      if (is.text_at("mountPath") != was.text_at("mountPath") || place_of(is) == place_of(was)) continue;
+      const bool was_shared = !was.text_at("subPath").empty() && is.text_at("subPath").empty();
+      return ChangeProblem{
+          std::string(was.text_at("mountPath")) + " was " + place_of(was) + ", and is " + place_of(is) + " now: what is in it is not found",
+          (was_shared ? "write storage.layout: shared, or " : "keep it where it is, or ") + std::string(kNewBookies)};
+    }
+  }
+  return std::nullopt;
+}
 
 std::vector<std::string> claim_templates(const ComparedObject& set) {
   std::vector<std::string> out;

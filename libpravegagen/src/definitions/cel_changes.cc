@@ -94,11 +94,12 @@ void add_options(Product product, const OptionsHome& home, std::vector<CelChange
     const std::string is = value_of(property, "self", home);
     const std::string was = value_of(property, "oldSelf", home);
     std::string rule = is + " == " + was;
-    if (only_adds_directories(property, "/a", "/a,/b")) rule += " || " + is + ".startsWith(" + was + " + ',')";
-    if (property.key() == kLedgerStorageOption) {
-      const std::string db = " == " + quoted_cel(kDbLedgerStorage);
-      rule = "(" + is + db + ") == (" + was + db + ")";
+    const std::string db = " == " + quoted_cel(kDbLedgerStorage);
+    if (only_adds_directories(property, "/a", "/a,/b")) {
+      const std::string storage = value_of(*find_property(product, kLedgerStorageOption).property, "self", home);
+      rule += " || " + is + ".startsWith(" + was + " + ',') && !(" + storage + db + ")";
     }
+    if (property.key() == kLedgerStorageOption) rule = "(" + is + db + ") == (" + was + db + ")";
     out.push_back({{},
                    std::move(rule),
                    "the option " + std::string(property.key()) +

@@ -219,6 +219,9 @@ class GroupPlanner {
                    "the claims " + claim + "-" + change.after->name + "-N are left behind, and the pods start without what is in them",
                    "keep the directory, or " + std::string(kNewBookies));
     }
+    if (const std::optional<ChangeProblem> problem = moved_directory(*change.before, *change.after)) {
+      state_.block(Risk::data_loss, Code::moved_storage, *change.after, problem->message, problem->hint);
+    }
     if (const std::optional<ChangeProblem> problem = left_files(*change.before, *change.after, state_.live.objects())) {
       state_.block(Risk::forbidden, Code::left_files, *change.after, problem->message, problem->hint);
     }

@@ -1,7 +1,6 @@
 #include "plan/server_change.h"
 
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
@@ -21,10 +20,6 @@
 namespace pvg {
 
 namespace {
-
-// Where long-term data is, as the entry point of the image reads it. What properties say is the catalogue's.
-constexpr std::array<std::string_view, 6> kStorageVariables = {"TIER2_STORAGE",        "HDFS_URL",          "HDFS_ROOT",
-                                                               "EXTENDEDS3_CONFIGURI", "EXTENDEDS3_BUCKET", "EXTENDEDS3_PREFIX"};
 
 // As the resources have them: properties of the JVM for Pravega, variables with a prefix for bookies.
 TextMap options_in(const Server& server, Product product) {
@@ -147,6 +142,7 @@ class ChangedServer {
       block(Risk::data_loss, Code::moved_storage,
             "long-term storage is in another place (" + std::string(variable) + "), and what was stored is not found there",
             "keep it, or copy the data first");
+      return;
     }
   }
 

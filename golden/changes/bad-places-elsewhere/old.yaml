@@ -1,0 +1,51 @@
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: bucket, namespace: streams}
+spec:
+  zookeeperUri: zk:2181
+  bookkeeperUri: bk:3181
+  pravega:
+    controllerReplicas: 1
+    longtermStorage: {custom: {env: {TIER2_STORAGE: S3}, options: {s3.bucket: a}}}
+---
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: root, namespace: streams}
+spec:
+  zookeeperUri: zk:2181
+  bookkeeperUri: bk:3181
+  pravega:
+    controllerReplicas: 1
+    longtermStorage: {custom: {env: {TIER2_STORAGE: HDFS, HDFS_ROOT: /a}}}
+---
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: endpoint, namespace: streams}
+spec:
+  zookeeperUri: zk:2181
+  bookkeeperUri: bk:3181
+  pravega:
+    controllerReplicas: 1
+    longtermStorage: {s3: {bucket: c, role: r, endpoint: "https://a.example.com"}}
+---
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: listed, namespace: streams}
+spec:
+  zookeeperUri: zk:2181
+  bookkeeperUri: bk:3181
+  pravega:
+    controllerReplicas: 1
+    longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: listed}}}
+    segmentStoreJVMOptions: [-Dbookkeeper.ledger.path=/pravega/a/bookkeeper/ledgers]
+---
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: same, namespace: streams}
+spec:
+  zookeeperUri: zk:2181
+  bookkeeperUri: bk:3181
+  pravega:
+    controllerReplicas: 1
+    longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: same}}}
+    options: {bookkeeper.ledger.path: /a/b/c/ledgers}
