@@ -20,7 +20,6 @@ namespace {
 constexpr std::string_view kTable =
 #include "catalog/jvm_options.inc"
     ;
-constexpr std::string_view kJava = "11";
 constexpr std::string_view kFlag = "-XX:";
 constexpr std::string_view kDiagnostic = "UnlockDiagnosticVMOptions";
 constexpr std::string_view kExperimental = "UnlockExperimentalVMOptions";
@@ -35,7 +34,7 @@ struct JvmOption {
   std::string_view most;
   std::string_view instead;
 
-  [[nodiscard]] bool is_taken() const { return java.find(kJava) != std::string_view::npos; }
+  [[nodiscard]] bool is_taken(std::string_view release) const { return java.find(release) != std::string_view::npos; }
 };
 
 std::optional<JvmOption> find_jvm_option(std::string_view name) {
@@ -125,7 +124,7 @@ constexpr std::array<PlainLeast, 3> kPlainLeast = {{{"-Xmn", 1, "more than 0"}, 
 
 class Checker {
  public:
-  explicit Checker(const std::vector<std::string>& options) : options_(options) {
+  Checker(const std::vector<std::string>& options, Java java) : options_(options), java_(java == Java::v11 ? "11" : "17") {
     forgives_ = std::find(options.begin(), options.end(), kForgive) != options.end();
   }
 
@@ -155,10 +154,10 @@ class Checker {
     const std::size_t equals = text.find_first_of("=:");
     const std::string_view name = is_switch ? text.substr(1) : text.substr(0, equals);
     const std::optional<JvmOption> row = find_jvm_option(name);
-    if (!row || !row->is_taken()) {
+    if (!row || !row->is_taken(java_)) {
       if (forgives_) return;
       const bool known = row && !row->instead.empty();
-      add("Java " + std::string(kJava) + " has no option " + std::string(kFlag) + std::string(name),
+      add("Java " + std::string(java_) + " has no option " + std::string(kFlag) + std::string(name),
           known ? "write " + std::string(row->instead) : std::string(row ? "leave it out" : ""));
       return;
     }
@@ -166,7 +165,8 @@ class Checker {
     const bool on = text.front() == '+';
     if (name == kDiagnostic) diagnostic_ = on;
     if (name == kExperimental) experimental_ = on;
-    if ((row->unlock == "diagnostic" && !diagnostic_) || (row->unlock == "experimental" && !experimental_)) {
+    const bool is_finished = java_ != "11" && (name == "UseZGC" || name == "ZProactive");  // the table has the locks of 11
+    if (!is_finished && ((row->unlock == "diagnostic" && !diagnostic_) || (row->unlock == "experimental" && !experimental_))) {
       const std::string_view key = row->unlock == "diagnostic" ? kDiagnostic : kExperimental;
       add(std::string(name) + " is " + std::string(row->unlock) + ", and must be unlocked in front of it",
           "write -XX:+" + std::string(key) + " first");
@@ -217,9 +217,9 @@ class Checker {
         row = find_jvm_option(option.substr(0, end));
     }
     const bool has_value = row && (row->name.size() < option.size());
-    if (!row || !row->is_taken() || (has_value && (row->type == "switch" || row->type == "next" || row->type == "end"))) {
+    if (!row || !row->is_taken(java_) || (has_value && (row->type == "switch" || row->type == "next" || row->type == "end"))) {
       if (!forgives_) {
-        add("Java " + std::string(kJava) + " has no option " + quoted(option),
+        add("Java " + std::string(java_) + " has no option " + quoted(option),
             row && !row->instead.empty() ? "write " + std::string(row->instead) : std::string());
       }
       return;
@@ -258,6 +258,7 @@ class Checker {
   }
 
   const std::vector<std::string>& options_;
+  std::string_view java_;
   std::vector<JvmProblem> problems_;
   std::vector<std::pair<std::string_view, std::size_t>> chosen_;
   std::size_t at_ = 0;
@@ -268,6 +269,16 @@ class Checker {
 
 }  // namespace
 
-std::vector<JvmProblem> jvm_problems(const std::vector<std::string>& options) { return Checker(options).check(); }
+std::vector<JvmProblem> jvm_problems(const std::vector<std::string>& options, Java java) { return Checker(options, java).check(); }
+
+std::string_view jvm_log_file(std::string_view option) {
+  if (!option.starts_with("-Xlog")) return {};
+  const std::vector<std::string_view> parts = split(option, ':');
+  const std::size_t place = parts[0] == "-Xloggc" ? 1 : 2;
+  std::string_view file = place < parts.size() ? parts[place] : std::string_view();
+  if (file.starts_with("file=")) file.remove_prefix(5);
+  if (file.starts_with('"')) file.remove_prefix(1);
+  return file == "stdout" || file == "stderr" ? std::string_view() : file;
+}
 
 }  // namespace pvg

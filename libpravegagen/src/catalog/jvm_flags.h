@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace pvg {
@@ -14,8 +16,13 @@ struct JvmProblem {
   std::string hint;
 };
 
-// What keeps the Java of the images, which is 11, from starting; the options as single_jvm_options() gives them, in the order of the
-// command line.
-[[nodiscard]] std::vector<JvmProblem> jvm_problems(const std::vector<std::string>& options);
+// Pravega's images have the first, those of ZooKeeper's and BookKeeper's own projects the second.
+enum class Java : std::uint8_t { v11, v17 };
+
+// What keeps it from starting; the options as single_jvm_options() gives them, in the order of the command line.
+[[nodiscard]] std::vector<JvmProblem> jvm_problems(const std::vector<std::string>& options, Java java = Java::v11);
+
+// The file that -Xlog or -Xloggc writes; empty for another option, and for stdout and stderr.
+[[nodiscard]] std::string_view jvm_log_file(std::string_view option);
 
 }  // namespace pvg

@@ -15,10 +15,12 @@ namespace pvg::memory {
 [[nodiscard]] std::optional<std::int64_t> parse_jvm_size(std::string_view text);
 
 struct JvmSizes {
-  std::optional<std::int64_t> heap;    // -Xmx
-  std::optional<std::int64_t> direct;  // -XX:MaxDirectMemorySize
-  std::optional<double> percentage;    // -XX:MaxRAMPercentage: the heap follows the limit by itself
+  std::optional<std::int64_t> heap;     // -Xmx
+  std::optional<std::int64_t> direct;   // -XX:MaxDirectMemorySize
+  std::optional<double> percentage;     // -XX:MaxRAMPercentage: the heap follows the limit by itself
+  std::optional<std::int64_t> initial;  // -Xms
 };
+[[nodiscard]] bool sets_heap(std::string_view option);
 [[nodiscard]] JvmSizes sizes_in(const TextList& options);
 
 // limits.memory of a ResourceRequirements, else requests.memory; nullopt when there is neither.

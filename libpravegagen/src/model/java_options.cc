@@ -26,8 +26,10 @@ std::string start_script_text(std::string_view value) {
     if (find_shell_sign(literal) == std::string_view::npos) {
       out += literal;
     } else {
+      // The script splits at blanks and looks for files before it reads the quotes: no name of a file has these in it.
+      const bool has_wildcards = literal.find_first_of("*?[") != std::string_view::npos;
       out += '\'';
-      for (const char c : literal) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+      for (const char c : literal) out += c == '\'' ? "'\\''" : c == ' ' && has_wildcards ? " ''" : std::string(1, c);
       out += '\'';
     }
     const std::size_t end = variable == value.size() ? variable : value.find('}', variable) + 1;

@@ -233,7 +233,7 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
 
   const Value resources = hardened::pass_through(spec.resources, "ResourceRequirements");
   const BookkeeperJvmOptions jvm = single_options(spec);
-  const memory::Plan plan = memory::plan(memory::kBookie, memory::sizes_in(*jvm.memory_opts), memory::limit_in(resources));
+  const memory::Plan plan = memory::plan(memory::kBookie, memory::sizes_in(jvm), memory::limit_in(resources));
   workload.pass_through.resources = memory::resources(resources, plan, "500m", "2");
   model.headless_service = names::bookie_headless(resource.name, value_or_empty(spec.headless_svc_name_suffix));
   TextMap tls_settings;

@@ -91,9 +91,10 @@ void resolve_ecs(const EcsStorage& ecs, SegmentStoreModel& model) {
   if (secret.empty() || uri.find("identity") != std::string::npos) return;
   // The entry point would write the keys into the log and the command line. Its start script puts this variable behind all else, and the
   // last one wins.
-  add_secret_properties(
-      {{"extendeds3.connect.config.uri", secret, "ACCESS_KEY_ID", uri + "%26identity="}, {"", secret, "SECRET_KEY", "%26secretKey="}},
-      model.workload);
+  add_secret_properties({{"extendeds3.connect.config.uri", secret, "ACCESS_KEY_ID",
+                          uri + (uri.find('?') == std::string::npos ? "?identity=" : "%26identity=")},
+                         {"", secret, "SECRET_KEY", "%26secretKey="}},
+                        model.workload);
   constexpr std::string_view kLastOptions = "PRAVEGA_SEGMENTSTORE_OPTS";
   std::string options = "@" + model.workload.secret_properties->file;
   Value::List variables;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "catalog/jvm_options.h"
 #include "value/quantity.h"
 
 namespace pvg::memory {
@@ -23,15 +24,7 @@ bool has_option(const TextList& options, std::string_view beginning) {
   return std::any_of(options.begin(), options.end(), [&](const std::string& o) { return o.starts_with(beginning); });
 }
 
-}  // namespace
-
-std::string jvm_size_text(std::int64_t bytes) {
-  if (bytes % kGibi == 0) return std::to_string(bytes / kGibi) + "g";
-  if (bytes % kMebi == 0) return std::to_string(bytes / kMebi) + "m";
-  return std::to_string(bytes);
-}
-
-Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit) {
+Plan shared_out(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit) {
   if (!given.heap && given.percentage) {
     if (!limit) limit = shape.default_limit;
     given.heap = std::max(kMebi, static_cast<std::int64_t>(static_cast<double>(*limit) * *given.percentage / 100) / kMebi * kMebi);
@@ -40,10 +33,12 @@ Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit)
   Plan out;
   if (limit) {
     out.limit = *limit;
-    // What one leaves of the part for both is for the other.
-    const std::int64_t both = share(out.limit, used_percent);
-    out.heap = given.heap.value_or(given.direct ? std::max(kMebi, both - *given.direct) : share(out.limit, shape.heap_percent));
-    out.direct = given.direct.value_or(given.heap ? std::max(kMebi, both - *given.heap) : share(out.limit, shape.direct_percent));
+    // What one leaves of the part for both is for the other; where that is next to nothing, the JVM's own part gives up to a half.
+    const auto rest = [&](std::int64_t taken) {
+      return std::max(share(out.limit, used_percent) - taken, std::min(share(out.limit - taken, 50), 128 * kMebi));
+    };
+    out.heap = given.heap.value_or(given.direct ? rest(*given.direct) : share(out.limit, shape.heap_percent));
+    out.direct = given.direct.value_or(given.heap ? rest(*given.heap) : share(out.limit, shape.direct_percent));
     return out;
   }
   if (!given.heap && !given.direct) {
@@ -56,6 +51,29 @@ Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit)
   out.direct = given.direct ? *given.direct : whole_mebi(*given.heap / shape.heap_percent * shape.direct_percent);
   out.limit = whole_mebi((out.heap + out.direct) / kMebi * kMebi * 100 / used_percent);
   return out;
+}
+
+}  // namespace
+
+std::string jvm_size_text(std::int64_t bytes) {
+  if (bytes % kGibi == 0) return std::to_string(bytes / kGibi) + "g";
+  if (bytes % kMebi == 0) return std::to_string(bytes / kMebi) + "m";
+  return std::to_string(bytes);
+}
+
+JvmSizes sizes_in(const BookkeeperJvmOptions& jvm) {
+  TextList all;
+  for (const auto* list : {&jvm.memory_opts, &jvm.gc_opts, &jvm.gc_logging_opts, &jvm.extra_opts}) {
+    if (*list) all.insert(all.end(), (*list)->begin(), (*list)->end());
+  }
+  return sizes_in(single_jvm_options(all));
+}
+
+Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit) {
+  const Plan out = shared_out(shape, given, limit);
+  if (given.heap || given.initial <= out.heap) return out;
+  given.heap = given.initial;
+  return shared_out(shape, given, limit);
 }
 
 Value resources(const Value& user, const Plan& plan, std::string_view cpu_request, std::string_view cpu_limit) {
@@ -84,6 +102,9 @@ Value resources(const Value& user, const Plan& plan, std::string_view cpu_reques
 TextList with_sizes(const TextList& options, const Plan& plan, const Shape& shape) {
   const JvmSizes given = sizes_in(options);
   TextList out = options;
+  // The last one counts, but JAVA_OPTS is sorted.
+  const auto last = std::find_if(out.rbegin(), out.rend(), sets_heap);
+  if (last != out.rend()) out.erase(std::remove_if(out.begin(), std::prev(last.base()), sets_heap), std::prev(last.base()));
   if (plan.heap < shape.initial_heap && !has_option(out, "-Xms")) out.push_back("-Xms" + jvm_size_text(plan.heap));
   if (!given.heap) out.push_back(std::string(kHeap) + jvm_size_text(plan.heap));
   if (!given.direct) out.push_back(std::string(kDirect) + jvm_size_text(plan.direct));

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "catalog/jvm_memory.h"
+#include "resources/bookkeeper_cluster.h"
 #include "schema/table.h"
 #include "value/quantity.h"
 #include "value/value.h"
@@ -38,7 +39,11 @@ struct Plan {
   std::int64_t limit = 0;
 };
 
-// Fills in what is missing. What is given stays, whether or not it fits; that is for the rules to say. A share of the memory
+// Of all lists of a bookie, which are one command line.
+[[nodiscard]] JvmSizes sizes_in(const BookkeeperJvmOptions& jvm);
+
+// Fills in what is missing; the heap is what -Xms says at least. What is given stays, whether or not it fits; that is for the rules to say.
+// A share of the memory
 // (-XX:MaxRAMPercentage) is one of the limit: the images' Java 11.0.11 takes the node's where there are cgroups of version 2.
 [[nodiscard]] Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit);
 

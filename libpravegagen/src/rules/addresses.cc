@@ -59,6 +59,25 @@ void check_prefix(const std::optional<std::string>& prefix, PathMaker path, Deco
   context.error(Code::bad_address, path(), "a prefix with a blank is none that all tools of a store take", "write it without blanks");
 }
 
+void check_endpoint(const std::optional<std::string>& endpoint, PathMaker path, DecodeContext& context) {
+  const std::string& url = value_or_empty(endpoint);
+  if (url.empty() || url.find("://") != std::string::npos || url.starts_with('$')) return;
+  context.error(Code::bad_address, path(), quoted(url) + " is no URL", "write " + quoted("https://" + url) + ", or with http");
+}
+
+// init_tier2.sh of the image waits for ever for address and bucket, and prints the address.
+void check_ecs(const EcsStorage& ecs, DecodeContext& context) {
+  const FieldPath path = pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::ecs>();
+  const std::string& uri = value_or_empty(ecs.config_uri);
+  if (uri.empty() || !is_set(ecs.bucket)) {
+    context.error(Code::missing_field, path, "the segment stores would wait for ever to be told where it is", "write configUri and bucket");
+  } else if (uri.find("secretKey=") != std::string::npos && uri.find("secretKey=$") == std::string::npos) {
+    context.report(Severity::warning, Code::plain_secret, path / row<&EcsStorage::config_uri>().name,
+                   "the key in it is written into a ConfigMap, and into the log of each segment store",
+                   "leave identity and secretKey out, and name a Secret in credentials", Point::value, true);
+  }
+}
+
 }  // namespace
 
 void addresses(const BookkeeperResource& resource, DecodeContext& context) {
@@ -77,6 +96,7 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
   if (storage.s3) {
     check_bucket(storage.s3->bucket, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::bucket>, context);
     check_prefix(storage.s3->prefix, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::prefix>, context);
+    check_endpoint(storage.s3->endpoint, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>, context);
     const bool has_keys = option(options_of(resource), "s3.connect.config.access.key").has_value();
     if (!is_set(storage.s3->credentials_secret) && !is_set(storage.s3->role) && !has_keys) {
       context.error(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3>(),
@@ -89,6 +109,13 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
   }
   if (storage.azure) {
     check_prefix(storage.azure->prefix, &pravega_path<&PravegaSpec::longterm_storage, &Storage::azure, &AzureStorage::prefix>, context);
+    check_endpoint(storage.azure->endpoint, &pravega_path<&PravegaSpec::longterm_storage, &Storage::azure, &AzureStorage::endpoint>,
+                   context);
+  }
+  if (storage.ecs) check_ecs(*storage.ecs, context);
+  if (storage.hdfs && !is_set(storage.hdfs->uri) && !named(options_of(resource), "hdfs.connect.uri", "hdfs.hdfsUrl").value) {
+    context.warning(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::hdfs>(),
+                    "each segment store would look for HDFS in its own pod", "write uri: hdfs://HOST:8020");
   }
   const std::optional<NfsStorage>& nfs = value_or_empty(storage.filesystem).nfs;
   if (!nfs) return;

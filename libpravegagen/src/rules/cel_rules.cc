@@ -160,12 +160,20 @@ constexpr std::array kStorageKindRules = {
             "more than one volume is given: leave one of persistentVolumeClaim, persistentVolumeClaimTemplate and nfs"},
 };
 
-constexpr std::array kExternalAccessRules = {CelRule{
-    "",
-    "!(" PVG_EXTERNAL
-    ") || " PVG_SERVICE_TYPE("segmentStoreExtServiceType", "") " != 'NodePort' || !(" PVG_TEXT("self.externalAccess", "domainName") ")",
-    "with NodePort a segment store that is given a DNS name waits for a load balancer for ever: leave "
-    "externalAccess.domainName out, or use LoadBalancer"}};
+constexpr std::array kExternalAccessRules = {
+    CelRule{"",
+            "!(" PVG_EXTERNAL ") || " PVG_SERVICE_TYPE("segmentStoreExtServiceType", "") " != 'NodePort' || !(" PVG_TEXT(
+                "self.externalAccess", "domainName") ")",
+            "with NodePort a segment store that is given a DNS name waits for a load balancer for ever: leave "
+            "externalAccess.domainName out, or use LoadBalancer"},
+    CelRule{"",
+            "!(" PVG_EXTERNAL
+            ") || " PVG_SERVICE_TYPE("segmentStoreExtServiceType",
+                                     "") " != 'NodePort' || !has(self.pravega) || "
+                                         "!has(self.pravega.segmentStoreSvcAnnotations) || !('external-dns.alpha.kubernetes.io/hostname' "
+                                         "in self.pravega.segmentStoreSvcAnnotations)",
+            "with NodePort a segment store that is given a DNS name waits for a load balancer for ever: leave the annotation out, or use "
+            "LoadBalancer"}};
 
 constexpr std::array kServiceTypeRules = {
     CelRule{"", "!(" PVG_EXTERNAL ") || " PVG_SERVICE_TYPE("segmentStoreExtServiceType", "LoadBalancer") " in ['LoadBalancer', 'NodePort']",
@@ -259,6 +267,8 @@ constexpr std::array kStoragePlaceRules = {
         "self.longtermStorage.s3.credentialsSecret != '') || (has(self.longtermStorage.s3.role) && self.longtermStorage.s3.role != '') || "
         "(has(self.options) && 's3.connect.config.access.key' in self.options)",
         "the segment stores have nothing to log in to S3 with: name a Secret in credentialsSecret, or a role"},
+    CelRule{"pravega.longtermStorage.ecs", "has(self.configUri) && self.configUri != '' && has(self.bucket) && self.bucket != ''",
+            "the segment stores would wait for ever to be told where it is: write configUri and bucket"},
     CelRule{"pravega.longtermStorage.filesystem.nfs", "!has(self.path) || self.path == '' || self.path.startsWith('/')",
             "the path of an export begins with \"/\""},
 };

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "catalog/properties.h"
+#include "resources/object_names.h"
 #include "resources/ports.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
@@ -114,8 +115,11 @@ void external_access(const PravegaResource& resource, DecodeContext& context) {
                   "external access needs a namespace: the permission of the segment stores names their account with it",
                   "give metadata.namespace or --namespace");
   }
-  if (node_port && is_set(access.domain_name)) {
-    context.error(Code::node_port_with_domain, path / row<&ExternalAccess::domain_name>().name,
+  const bool is_named = value_or_empty(pravega_of(resource).segment_store_svc_annotations).contains(names::kExternalDnsAnnotation);
+  if (node_port && (is_set(access.domain_name) || is_named)) {
+    context.error(Code::node_port_with_domain,
+                  is_named ? pravega_path<&PravegaSpec::segment_store_svc_annotations>() / names::kExternalDnsAnnotation
+                           : path / row<&ExternalAccess::domain_name>().name,
                   "with NodePort a segment store that is given a DNS name waits for a load balancer for ever",
                   "leave the domain out, or use LoadBalancer");
   } else if (node_port) {

@@ -13,7 +13,10 @@
 #include "catalog/jvm_options.h"
 #include "catalog/properties.h"
 #include "catalog/property_value.h"
+#include "resources/bookkeeper_image.h"
+#include "resources/memory.h"
 #include "resources/operator_values.h"
+#include "resources/zookeeper_image.h"
 #include "rules/rule_tools.h"
 #include "schema/pass_through_type.h"
 #include "schema/value_text.h"
@@ -74,22 +77,40 @@ std::string spoken_heap(const memory::JvmSizes& sizes, std::int64_t heap) {
   return size + ", " + std::to_string(std::lround(*sizes.percentage)) + " % of the limit (-XX:MaxRAMPercentage),";
 }
 
+FieldPath limit_path(const Value& resources, PathMaker path) {
+  return path() / (member_of(member_of(&resources, "limits"), "memory") != nullptr ? "limits" : "requests") / "memory";
+}
+
+// Hardened mode gives the size that is left out what the other one leaves.
+void check_rest(const memory::Shape& shape, const memory::JvmSizes& sizes, const std::optional<Value>& resources, PathMaker path,
+                DecodeContext& context) {
+  constexpr std::int64_t kLeast = 16 * kMebi;  // Netty takes direct memory in such pieces
+  const std::optional<std::int64_t> limit = resources ? memory::limit_in(*resources) : std::nullopt;
+  if (context.mode() != Mode::hardened || !limit) return;
+  const memory::Plan plan = memory::plan(shape, sizes, limit);
+  const bool lacks_heap = !sizes.heap && plan.heap < kLeast;
+  if (!lacks_heap && (sizes.direct || plan.direct >= kLeast)) return;
+  context.error(Code::memory_sizes, limit_path(*resources, path),
+                lacks_heap ? "direct memory of " + Quantity::of_bytes(plan.direct).text() + " leaves no heap"
+                           : spoken_heap(sizes, plan.heap) + " leaves no direct memory",
+                "raise the limit, or lower that size");
+}
+
 // Both sizes are upper bounds: beyond the limit the container is sure to be killed one day, just at it only under load.
-void check_fit(const std::optional<Value>& resources, const TextList& list, PathMaker path, DecodeContext& context) {
+void check_fit(const memory::Shape& shape, const memory::JvmSizes& sizes, const std::optional<Value>& resources, PathMaker path,
+               DecodeContext& context) {
   if (!resources) return;
   const std::optional<std::int64_t> limit = memory::limit_in(*resources);
   if (!limit) return;
-  const memory::JvmSizes sizes = memory::sizes_in(context.mode() == Mode::hardened ? single_jvm_options(list) : list);
   const std::optional<std::int64_t> heap = heap_of(sizes, *limit);
-  if (!heap && !sizes.direct) return;
   const std::int64_t heap_bytes = heap.value_or(0);
   const std::int64_t direct_bytes = sizes.direct.value_or(0);
   // Subtracted, since the sum of two such numbers may not be one.
-  if (heap_bytes < *limit && direct_bytes < *limit - heap_bytes) return;
+  const bool fits = heap_bytes < *limit && direct_bytes < *limit - heap_bytes;
   const bool beyond = heap_bytes > *limit || direct_bytes > *limit - heap_bytes;
-  const bool has_limits = member_of(member_of(&*resources, "limits"), "memory") != nullptr;
-  context.report(beyond ? harm_severity(context) : Severity::warning, Code::memory_sizes,
-                 path() / (has_limits ? "limits" : "requests") / "memory",
+  if (!beyond) check_rest(shape, sizes, resources, path, context);
+  if (fits) return;
+  context.report(beyond ? harm_severity(context) : Severity::warning, Code::memory_sizes, limit_path(*resources, path),
                  spoken_heap(sizes, heap_bytes) + " and direct memory of " + Quantity::of_bytes(direct_bytes).text() +
                      (beyond ? " do not fit into " : " leave nothing for the JVM itself of ") + Quantity::of_bytes(*limit).text(),
                  std::string(kLimitHint));
@@ -99,9 +120,10 @@ void check_fit(const std::optional<Value>& resources, const TextList& list, Path
 class CommandLine {
  public:
   void add(const std::optional<TextList>& list, PathMaker owner) {
-    for (std::size_t i = 0; list && i < list->size(); ++i) {
-      for (std::string& option : single_jvm_options({(*list)[i]})) options_.push_back({std::move(option), owner, i});
-    }
+    for (std::size_t i = 0; list && i < list->size(); ++i) add((*list)[i], owner, i);
+  }
+  void add(const std::string& text, PathMaker owner, std::size_t item) {
+    for (std::string& option : single_jvm_options({text})) options_.push_back({std::move(option), owner, item});
   }
 
   // As JAVA_OPTS has them.
@@ -109,10 +131,21 @@ class CommandLine {
     std::stable_partition(options_.begin(), options_.end(), [](const Option& one) { return unlocks_others(one.text); });
   }
 
-  void check(DecodeContext& context) const {
+  void check(Java java, DecodeContext& context) const {
     TextList texts;
     for (const Option& option : options_) texts.push_back(option.text);
-    for (JvmProblem& problem : jvm_problems(texts)) report(problem.option, std::move(problem.message), std::move(problem.hint), context);
+    for (JvmProblem& problem : jvm_problems(texts, java))
+      report(problem.option, std::move(problem.message), std::move(problem.hint), context);
+  }
+
+  // Servers of Pravega run in a folder of the image, in which root alone may write.
+  void check_log_files(DecodeContext& context) const {
+    for (const Option& option : options_) {
+      const std::string_view file = jvm_log_file(option.text);
+      if (file.empty() || file.starts_with('$') || (file.starts_with('/') && !file.starts_with("/opt/pravega/"))) continue;
+      context.warning(Code::bad_jvm_option, option.owner() / option.item,
+                      "java does not start when it cannot write " + quoted(file) + ", which only root may", "log to stdout, or into /tmp");
+    }
   }
 
   // The image's script of bookies splits at each blank, whatever quotes there are.
@@ -143,7 +176,8 @@ void check_java(const std::optional<TextList>& list, PathMaker owner, DecodeCont
   CommandLine line;
   line.add(list, owner);
   line.unlock_first();
-  line.check(context);
+  line.check(Java::v11, context);
+  line.check_log_files(context);
 }
 
 }  // namespace
@@ -196,6 +230,7 @@ void memory_sizes(const PravegaResource& resource, DecodeContext& context) {
                       std::to_string(heap->value()) + " B) should be less than the total available memory(" +
                       std::to_string(limit->value()) + " B)!");
   }
+  check_rest(memory::kSegmentStore, memory::sizes_in(single_jvm_options(jvm)), pravega.segment_store_resources, &resources_path, context);
   const std::string cache_text(option(options_of(resource), kCacheOption).value_or(""));
   if (cache_text.empty()) return;
   const std::optional<Quantity> cache = Quantity::parse(cache_text);
@@ -254,19 +289,34 @@ void started_java(const BookkeeperResource& resource, DecodeContext& context) {
   line.add(jvm.gc_opts, &field_path<&BookkeeperClusterSpec::jvm_options, &BookkeeperJvmOptions::gc_opts>);
   line.add(jvm.gc_logging_opts, &field_path<&BookkeeperClusterSpec::jvm_options, &BookkeeperJvmOptions::gc_logging_opts>);
   line.add(jvm.extra_opts, &field_path<&BookkeeperClusterSpec::jvm_options, &BookkeeperJvmOptions::extra_opts>);
-  line.check(context);
+  line.check(is_apache_bookkeeper(resource.spec) ? Java::v17 : Java::v11, context);
   line.check_blanks(context);
 }
 
+// In the order of zkServer.sh. What other variables bring in is not known.
+void started_java(const ZookeeperResource& resource, DecodeContext& context) {
+  const Value::List& variables = items(value_or_empty(value_or_empty(resource.spec.pod).env));
+  CommandLine line;
+  for (const std::string_view name : {std::string_view("SERVER_JVMFLAGS"), std::string_view("JVMFLAGS")}) {
+    for (std::size_t i = 0; i < variables.size(); ++i) {
+      if (variables[i].text_at("name") != name) continue;
+      const std::string text(variables[i].text_at("value"));
+      if (text.find('$') != std::string::npos) return;
+      line.add(text, &field_path<&ZookeeperClusterSpec::pod, &ZookeeperPodPolicy::env>, i);
+    }
+  }
+  line.check(is_official_zookeeper(resource.spec) ? Java::v17 : Java::v11, context);
+}
+
 void bookie_memory(const BookkeeperResource& resource, DecodeContext& context) {
-  check_fit(resource.spec.resources, value_or_empty(value_or_empty(resource.spec.jvm_options).memory_opts),
+  check_fit(memory::kBookie, memory::sizes_in(value_or_empty(resource.spec.jvm_options)), resource.spec.resources,
             &field_path<&BookkeeperClusterSpec::resources>, context);
 }
 
 void controller_memory(const PravegaResource& resource, DecodeContext& context) {
   const PravegaSpec& pravega = value_or_empty(resource.spec.pravega);
-  check_fit(pravega.controller_resources, value_or_empty(pravega.controller_jvm_options),
-            &field_path<&PravegaClusterSpec::pravega, &PravegaSpec::controller_resources>, context);
+  check_fit(memory::kController, memory::sizes_in(single_jvm_options(value_or_empty(pravega.controller_jvm_options))),
+            pravega.controller_resources, &field_path<&PravegaClusterSpec::pravega, &PravegaSpec::controller_resources>, context);
 }
 
 // The image's heap: ZK_SERVER_HEAP, in megabytes, 1000 when it is not set.

@@ -283,8 +283,7 @@ std::int64_t bookkeeper_release(std::int64_t pravega) {
 }
 
 ServerFacts bookie_facts(const BookkeeperResource& resource, const Home& home, const DecodeContext& context) {
-  const memory::JvmSizes sizes =
-      memory::sizes_in(single_jvm_options(value_or_empty(value_or_empty(resource.spec.jvm_options).memory_opts)));
+  const memory::JvmSizes sizes = memory::sizes_in(value_or_empty(resource.spec.jvm_options));
   ServerFacts facts{{}, sizes.heap, sizes.direct, {}, {}};
   facts.rendered.set("autoRecoveryDaemonEnabled", resource.spec.auto_recovery.value_or(true) ? "true" : "false");
   if (is_apache_bookkeeper(resource.spec)) {
