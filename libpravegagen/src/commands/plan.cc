@@ -175,6 +175,7 @@ std::vector<ClusterMetadata> metadata_of(const Run& run, const std::vector<Compa
     out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, "IfNotPresent",
                    security::pod_context_without_volumes(run.platform), storage_outside(resource, objects), ensemble,
                    is_beside ? ensemble : workloads[resource.document]});
+    if (run.links.pravega[i].bookkeeper != nullptr) out.back().ledgers = ledger_path_option(pravega_of(resource)).value.value_or("");
   }
   return out;
 }

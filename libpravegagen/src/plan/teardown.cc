@@ -23,11 +23,13 @@ namespace {
 std::string script(const ClusterMetadata& metadata) {
   const std::string node = "/pravega/" + metadata.cluster;
   std::string out = "node=" + scripts::quoted(node) + "\n";
+  const std::string ledgers = metadata.ledgers.empty() ? node + "/bookkeeper/ledgers" : metadata.ledgers;
+  out += "ledgers=" + scripts::quoted(ledgers) + "\n";
   out += "ask() { said=$(timeout 600 zkCli.sh -server " + scripts::quoted(metadata.servers) + " \"$@\" 2>&1); }\n";
   out += R"(is_missing() { grep -qxF "Node does not exist: $1" <<<"$said"; }
 for place in available available/readonly; do
-    ask ls "$node/bookkeeper/ledgers/$place"
-    if is_missing "$node/bookkeeper/ledgers/$place"; then continue; fi
+    ask ls "$ledgers/$place"
+    if is_missing "$ledgers/$place"; then continue; fi
     if ! list=$(grep -x '\[.*\]' <<<"$said"); then
         echo "$said"
         exit 1
@@ -38,11 +40,15 @@ for place in available available/readonly; do
         exit 1
     fi
 done
-ask deleteall "$node"
-echo "$said"
-ask stat "$node"
-echo "$said"
-is_missing "$node"
+remove() {
+    ask deleteall "$1"
+    echo "$said"
+    ask stat "$1"
+    echo "$said"
+    is_missing "$1"
+}
+[[ $ledgers == "$node"/* ]] || remove "$ledgers" || exit
+remove "$node"
 )";
   return out;
 }
@@ -118,7 +124,8 @@ class TeardownPlanner {
       stage.title = "take the metadata of " + metadata.cluster + " out of ZooKeeper";
       stage.component = component_text(Component::zookeeper);
       stage.risk = Risk::data_loss;
-      stage.notes.push_back("/pravega/" + metadata.cluster + " at " + metadata.servers + ": nothing can find the cluster's data after it");
+      stage.notes.push_back("/pravega/" + metadata.cluster + (metadata.ledgers.empty() ? "" : " and " + metadata.ledgers) + " at " +
+                            metadata.servers + ": nothing can find the cluster's data after it");
       if (metadata.ensemble != nullptr) {
         stage.actions.push_back(kubectl::skip_if_gone(*metadata.ensemble, "the metadata then goes with its claims"));
       }

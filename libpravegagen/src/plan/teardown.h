@@ -23,6 +23,7 @@ struct ClusterMetadata {
   std::string storage;              // where its long-term data is when that is no object of the input: "the bucket events"; else empty
   const ComparedObject* ensemble;   // the set of its ZooKeeper, where that goes too; else null
   const ComparedObject* neighbour;  // a workload of the namespace, whose nodes and registry credentials do for a Job; or null
+  std::string ledgers = {};         // the node of its bookies, where an option names it and they go too
 };
 
 struct TeardownInput {
