@@ -10,6 +10,12 @@
 
 namespace cli {
 
+namespace {
+
+bool is_blank(std::string_view text) { return text.find_first_not_of(" \t\r\n") == std::string_view::npos; }
+
+}  // namespace
+
 bool is_manifest(std::string_view name) {
   const std::size_t dot = name.rfind('.');
   if (dot == std::string_view::npos || name.front() == '.') return false;
@@ -19,7 +25,7 @@ bool is_manifest(std::string_view name) {
 }
 
 void refuse_empty(std::string_view name, std::string_view text) {
-  if (text.find_first_not_of(" \t\r\n") != std::string_view::npos) return;
+  if (!is_blank(text)) return;
   throw InvalidInput(
       "error[PVG1101]: there is nothing in " + std::string(name) +
       ", so the command that should have written it has failed\n        hint: look at what that command says\npravegagen: 1 error\n");
@@ -61,6 +67,7 @@ Failure add_directory(const std::string& path, Inputs& inputs) {
     if (!is_manifest(name) || is_directory(prefix + name)) continue;
     any = true;
     if (Failure failure = add_file(prefix + name, inputs)) return failure;
+    if (is_blank(inputs.texts.back())) print_note("there is nothing in '" + prefix + name + "'");
   }
   if (!any) print_note("'" + path + "' holds no *.yaml, *.yml or *.json file");
   return std::nullopt;

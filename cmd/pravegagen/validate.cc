@@ -15,7 +15,7 @@ namespace {
 
 const OptionRow kValidateOutput = {"output", "o", "FORMAT", "text json sarif",
                                    "text   messages on standard error (default)\n"
-                                   "json   {\"diagnostics\": [...]} on standard output, always\n"
+                                   "json   {\"diagnostics\": [...]} on standard output\n"
                                    "sarif  SARIF 2.1.0 on standard output, for code hosting"};
 
 const OptionRow kOld = {"old", "", "FILE|DIR|-", "",

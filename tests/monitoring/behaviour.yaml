@@ -128,6 +128,17 @@ cases:
       kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
       kube_job_complete{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: _x30 1x10 stale
     at: 100m
+  - name: another Job has written the size since
+    change:
+      kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
+      kube_job_complete{namespace="streams",job_name="zk-size-3-4567abcd",condition="true"}: _x30 1x10 stale
+    at: 100m
+  - name: a Job fails that has worked before
+    change:
+      kube_job_complete{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
+      kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: _x30 1x10 stale
+    at: 100m
+    fires: {ZookeeperSizeNotWritten: [{labels: {job_name: zk-size-3-0123abcd}}]}
 
   - name: one bookie is missing, which is no harm yet
     change: {'kube_statefulset_status_replicas_ready{namespace="streams",statefulset="bk-bookie"}': 4x60 3x100}

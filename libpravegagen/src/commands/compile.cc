@@ -129,6 +129,19 @@ Owners owners_of(const Run& run) {
   return owners;
 }
 
+Foundations foundations_of(const Run& run) {
+  Foundations out;
+  const auto add = [&](const auto& resource, const auto* below) {
+    if (below != nullptr) out.emplace(resource.document, below->document);
+  };
+  for (std::size_t i = 0; i < run.program.bookkeeper.size(); ++i) add(run.program.bookkeeper[i], run.links.bookkeeper[i].zookeeper);
+  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) {
+    add(run.program.pravega[i], run.links.pravega[i].bookkeeper);
+    add(run.program.pravega[i], run.links.pravega[i].zookeeper);
+  }
+  return out;
+}
+
 Owners owners_of_claims(const Run& run) {
   Owners owners = owners_of(run);
   for (const BookkeeperResource& resource : run.program.bookkeeper) {
@@ -187,7 +200,7 @@ void compile(Run& run, Diagnostics& diagnostics) {
   if (run.mode == Mode::operators) {
     own_claims(owners_of_claims(run), run.graph);
   } else {
-    finish(run.platform, run.config.spec.owner_references.value_or(false) ? owners_of(run) : Owners(), run.graph);
+    finish(run.platform, run.config.spec.owner_references.value_or(false) ? owners_of(run) : Owners(), foundations_of(run), run.graph);
   }
   apply_overlays(run, diagnostics);
   audit(run.graph, run.mode, diagnostics);

@@ -70,9 +70,13 @@ void drop_handed(const Handed& handed, Graph& graph) {
 }
 
 // Whoever applies the outcome would let one of the two win.
-void refuse_twins(const Handed& handed, const std::vector<RenderedObject>& objects, Diagnostics& diagnostics) {
+void refuse_twins(const Handed& handed, const std::vector<RenderedObject>& objects, std::string_view usual_namespace,
+                  Diagnostics& diagnostics) {
   std::set<Identity> rendered;
-  for (const RenderedObject& o : objects) rendered.insert(identity(o.api_version, o.kind, o.namespace_, o.name));
+  for (const RenderedObject& o : objects) {
+    rendered.insert(identity(o.api_version, o.kind, o.namespace_, o.name));
+    if (o.namespace_ == usual_namespace) rendered.insert(identity(o.api_version, o.kind, "", o.name));
+  }
   const auto check = [&](const HandedItem& item) {
     const Value* metadata = item.root.find("metadata");
     if (metadata == nullptr || was_made(item)) return;
@@ -192,7 +196,7 @@ CompileResult run_function(const std::vector<Source>& sources, const CompileOpti
   if (is_readable(result.diagnostics)) compile(run, result.diagnostics);
   drop_handed(handed, run.graph);
   result.objects = rendered_objects(run.graph);
-  refuse_twins(handed, result.objects, result.diagnostics);
+  refuse_twins(handed, result.objects, options.default_namespace, result.diagnostics);
   result.diagnostics = told(result.diagnostics, handed);
   conclude(options, run, result.diagnostics);
   const bool failed = result.diagnostics.has_errors();

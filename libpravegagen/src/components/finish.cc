@@ -1,7 +1,5 @@
 #include "components/finish.h"
 
-#include "components/tool_annotations.h"
-
 namespace pvg {
 
 namespace {
@@ -20,13 +18,13 @@ void set_owner(const Owners& owners, Node& node) {
 
 }  // namespace
 
-void finish(const Platform& platform, const Owners& owners, Graph& graph) {
+void finish(const Platform& platform, const Owners& owners, const Foundations& foundations, Graph& graph) {
   for (Node& node : graph.nodes) {
     set_owner(owners, node);
     TextMap& annotations = metadata_of(node.object).annotations;
     for (const auto& [key, value] : platform.common_annotations) annotations.emplace(key, value);
   }
-  add_tool_annotations(platform, graph);
+  add_tool_annotations(platform, foundations, graph);
 }
 
 void own_claims(const Owners& owners, Graph& graph) {

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "components/tool_annotations.h"
 #include "graph/graph.h"
 #include "model/platform.h"
 
@@ -12,7 +13,7 @@ namespace pvg {
 // Who owns the objects of each resource.
 using Owners = std::map<const Document*, kube::OwnerReference>;
 
-void finish(const Platform& platform, const Owners& owners, Graph& graph);
+void finish(const Platform& platform, const Owners& owners, const Foundations& foundations, Graph& graph);
 
 // What the operators have in the claims of bookies and of the cache, in place of all this: they go with the resource
 // (bookkeeper-operator controllers/bookkeepercluster_controller.go deployBookie, pravega-operator

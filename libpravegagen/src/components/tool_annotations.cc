@@ -8,6 +8,7 @@
 
 #include "graph/write_node.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -94,34 +95,36 @@ void tell_argocd(const Graph& graph, const Node& node, int wave, TextMap& annota
   annotations.emplace("argocd.argoproj.io/sync-wave", std::to_string(wave));
   // Kinds of other projects may be defined by the same sync.
   const bool is_foreign = node.role == Role::pod_monitor || node.role == Role::alerts || node.role == Role::certificate;
-  if (is_foreign) annotations.emplace("argocd.argoproj.io/sync-options", "SkipDryRunOnMissingResource=true");
+  if (is_foreign) {
+    constexpr std::string_view kOptions = "argocd.argoproj.io/sync-options";
+    annotations.set(kOptions, (annotations.contains(kOptions) ? annotations.at(kOptions) + "," : "") + "SkipDryRunOnMissingResource=true");
+  }
   add_link(graph, node, annotations);
 }
 
 bool runs_pods(const Node& node) { return node.role == Role::workload || node.role == Role::size_job; }
 
-// What runs pods in each wave, as kpt names it: by its namespace.
-std::map<int, std::string> pods_by_wave(const Graph& graph, const std::vector<int>& waves) {
-  std::map<int, std::string> out;
+// kpt waits for what an object depends on: the pods of the wave before, of its own resource or of the one that this stands on. It names
+// them by their namespace.
+void tell_kpt(const Foundations& foundations, const std::vector<int>& waves, Graph& graph) {
+  std::map<const Document*, std::map<int, std::string>> pods;
   for (std::size_t i = 0; i < waves.size(); ++i) {
     const Node& node = graph.nodes[i];
-    if (!runs_pods(node)) continue;
-    std::string& list = out[waves[i]];
     const kube::ObjectMeta& metadata = kube::metadata(node.object);
-    if (metadata.namespace_.empty()) continue;
+    if (!runs_pods(node) || metadata.namespace_.empty()) continue;
     const std::string_view version = kube::api_version(node.object);
-    list.append(list.empty() ? "" : ",").append(version.substr(0, version.find('/'))).append("/namespaces/");
-    list.append(metadata.namespace_).append("/").append(kube::kind(node.object)).append("/").append(metadata.name);
+    pods[node.origin][waves[i]] = concat(
+        {version.substr(0, version.find('/')), "/namespaces/", metadata.namespace_, "/", kube::kind(node.object), "/", metadata.name});
   }
-  return out;
-}
-
-// kpt waits for what an object depends on: the pods of the wave before.
-void tell_kpt(const Node& node, const std::map<int, std::string>& pods, int wave, TextMap& annotations) {
-  const auto own = pods.find(wave);
-  if (!runs_pods(node) || own == pods.begin()) return;
-  const std::string& before = std::prev(own)->second;
-  if (!before.empty()) annotations.emplace("config.kubernetes.io/depends-on", before);
+  for (std::size_t i = 0; i < waves.size(); ++i) {
+    Node& node = graph.nodes[i];
+    if (!runs_pods(node)) continue;
+    const std::map<int, std::string>* earlier = &pods[node.origin];
+    const auto below = foundations.find(node.origin);
+    if (earlier->lower_bound(waves[i]) == earlier->begin() && below != foundations.end()) earlier = &pods[below->second];
+    const auto next = earlier->lower_bound(waves[i]);
+    if (next != earlier->begin()) metadata_of(node.object).annotations.emplace("config.kubernetes.io/depends-on", std::prev(next)->second);
+  }
 }
 
 }  // namespace
@@ -130,14 +133,13 @@ kube::ObjectMeta& metadata_of(kube::Object& object) {
   return std::visit([](auto& o) -> kube::ObjectMeta& { return o.metadata; }, object);
 }
 
-void add_tool_annotations(const Platform& platform, Graph& graph) {
+void add_tool_annotations(const Platform& platform, const Foundations& foundations, Graph& graph) {
   const std::vector<int> waves = waves_of(graph);
-  const std::map<int, std::string> pods = platform.tool == Tool::kpt ? pods_by_wave(graph, waves) : std::map<int, std::string>();
+  if (platform.tool == Tool::kpt) return tell_kpt(foundations, waves, graph);
   for (std::size_t i = 0; i < waves.size(); ++i) {
     Node& node = graph.nodes[i];
     TextMap& annotations = metadata_of(node.object).annotations;
     if (platform.tool == Tool::argocd) tell_argocd(graph, node, waves[i], annotations);
-    if (platform.tool == Tool::kpt) tell_kpt(node, pods, waves[i], annotations);
     if (platform.tool == Tool::flux && holds_variable(tree_of(node))) {
       annotations.emplace("kustomize.toolkit.fluxcd.io/substitute", "disabled");
     }

@@ -2,6 +2,8 @@
 // touch. Guards of claims stand on these whatever the tool is (resolve/hardened_storage.cc).
 #pragma once
 
+#include <map>
+
 #include "graph/graph.h"
 #include "model/platform.h"
 
@@ -10,6 +12,9 @@ namespace pvg {
 // To be changed.
 [[nodiscard]] kube::ObjectMeta& metadata_of(kube::Object& object);
 
-void add_tool_annotations(const Platform& platform, Graph& graph);
+// For a resource the one whose servers its own need: bookies for Pravega, ZooKeeper for bookies.
+using Foundations = std::map<const Document*, const Document*>;
+
+void add_tool_annotations(const Platform& platform, const Foundations& foundations, Graph& graph);
 
 }  // namespace pvg

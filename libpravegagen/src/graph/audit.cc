@@ -117,13 +117,20 @@ TextMap texts_in(const Value& metadata, std::string_view member) {
 // Options of a bookie become variables, which begin with these letters.
 void audit_data(const TextMap& data, Findings& findings) {
   constexpr std::string_view kVariable = "BK_";
+  constexpr std::size_t kMostBytes = 1 << 20;
+  std::size_t bytes = 0;
   for (const auto& [key, text] : data) {
+    bytes += text.size();
     const auto problem = data_key_problem(key);
     if (!problem) continue;
     std::string_view option = key;
     if (option.starts_with(kVariable)) option.remove_prefix(kVariable.size());
     findings.error(Code::illegal_name, findings.path_to_text(option, text),
                    "the key \"" + key + "\" of " + findings.object_text() + " " + *problem);
+  }
+  if (bytes > kMostBytes) {
+    findings.error(Code::refused_value, {"spec"}, findings.object_text() + " would hold more than the 1 MiB that the API server takes",
+                   "shorten the options");
   }
 }
 
@@ -161,6 +168,7 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
   if (const auto* secret = std::get_if<kube::Secret>(&node.object)) audit_data(secret->string_data, findings);
   if (const auto* set = std::get_if<kube::StatefulSet>(&node.object)) {
     audit_template(set->pod, meta, set->selector, set->claim_templates, findings);
+    for (const kube::ClaimTemplate& claim : set->claim_templates) audit_annotations(claim.metadata.annotations, findings);
     detail::audit_lasting_pod(at(set->pod.merged, "spec"), findings);
   }
   if (const auto* deployment = std::get_if<kube::Deployment>(&node.object)) {

@@ -158,7 +158,7 @@ void resolve_external_access(const ZookeeperResource& resource, const ZookeeperP
     service.name = names::pod(model.workload.name, i);
     service.pod_name = service.name;
     service.type = type;
-    service.traffic_policy = "Local";
+    if (type == "LoadBalancer") service.traffic_policy = "Local";  // of nodes' own ports each must answer
     service.port = ports.client;
     service.target_port = ports.client;
     hardened::add_external_name(service.name, value_or_empty(resource.spec.domain_name), service.annotations);

@@ -68,8 +68,9 @@ constexpr AlertRow kZookeeper[] = {
      "{{ printf \"%.0f\" $value }} % of [[data_size]] are used. A member that cannot write ends; more than [[spare]] "
      "of [[replicas]] stop the ensemble."},
     {"ZookeeperSizeNotWritten",
-     "max by (job_name) (max_over_time(kube_job_failed{[[size_jobs]],condition=\"true\"}[1d])) > 0 unless "
-     "max by (job_name) (max_over_time(kube_job_complete{[[size_jobs]],condition=\"true\"}[1d])) > 0",
+     // Jobs are deleted when they have ended: one that failed was seen later than any that did not.
+     "max by (job_name) (max_over_time(timestamp(kube_job_failed{[[size_jobs]],condition=\"true\"} > 0)[1d:1m])) > "
+     "scalar(max(max_over_time(timestamp(kube_job_complete{[[size_jobs]],condition=\"true\"} > 0)[1d:1m])) or vector(0))",
      "", kWarning, "The size of ZooKeeper [[cluster]] is not written",
      "The Job {{ $labels.job_name }} failed. Members read the size when they stop, to know whether they leave the "
      "ensemble; do not change the number of members before it is written."},
