@@ -39,7 +39,11 @@ ln -s "$built" "$files"
 pid=$!
 echo "$pid" >"$state/pid"
 
-ready() { (($("$here/k" get nodes --no-headers | grep -cw Ready) == nodes)) && "$here/k" get serviceaccount default; }
+# While some nodes are tainted pods would crowd on the others, and leave no room there for a bookie.
+ready() {
+  (($("$here/k" get nodes --no-headers | grep -cw Ready) == nodes)) && [[ -z $("$here/k" get nodes -o 'jsonpath={..taints}') ]] &&
+    "$here/k" get serviceaccount default
+}
 until ready >/dev/null 2>&1; do
   kill -0 "$pid" 2>/dev/null || { tail -n 20 "$state/logs/cluster.log" >&2; exit 1; }
   ((SECONDS < 300)) || { echo "not ready after 300 s; see $state/logs" >&2; exit 1; }
