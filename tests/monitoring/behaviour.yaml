@@ -115,28 +115,36 @@ cases:
     change: {'outstanding_requests{namespace="streams",pod="zk-0"}': 0x60 300x100}
     at: 70m
     fires: {ZookeeperRequestsQueue: [{labels: {pod: zk-0}, values: {$value: 300}}]}
-  - name: the Job that writes ZooKeeper's size failed
-    change: {'kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}': 1x180}
-    at: 5m
+  - name: the Job that writes ZooKeeper's size failed, and an earlier one is still there
+    change:
+      kube_job_status_completion_time{namespace="streams",job_name="zk-size-3-4567abcd"}: 10x180
+      kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: _x30 1x150
+      kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: _x30 1800x150
+    at: 100m
     fires: {ZookeeperSizeNotWritten: [{labels: {job_name: zk-size-3-0123abcd}}]}
   - name: the Job that failed was deleted
-    change: {'kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}': 1x10 stale}
+    change:
+      kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
+      kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: 10x10 stale
     at: 100m
     fires: {ZookeeperSizeNotWritten: [{labels: {job_name: zk-size-3-0123abcd}}]}
   - name: the Job that failed was run again
     change:
       kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
-      kube_job_complete{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: _x30 1x10 stale
+      kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: 10x10 stale
+      kube_job_status_completion_time{namespace="streams",job_name="zk-size-3-0123abcd"}: _x30 1800x10 stale
     at: 100m
   - name: another Job has written the size since
     change:
       kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
-      kube_job_complete{namespace="streams",job_name="zk-size-3-4567abcd",condition="true"}: _x30 1x10 stale
+      kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: 10x10 stale
+      kube_job_status_completion_time{namespace="streams",job_name="zk-size-3-4567abcd"}: _x30 1800x10 stale
     at: 100m
   - name: a Job fails that has worked before
     change:
-      kube_job_complete{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: 1x10 stale
+      kube_job_status_completion_time{namespace="streams",job_name="zk-size-3-0123abcd"}: 10x10 stale
       kube_job_failed{namespace="streams",job_name="zk-size-3-0123abcd",condition="true"}: _x30 1x10 stale
+      kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: _x30 1800x10 stale
     at: 100m
     fires: {ZookeeperSizeNotWritten: [{labels: {job_name: zk-size-3-0123abcd}}]}
 

@@ -1676,7 +1676,7 @@ spec:
       annotations:
         description: The Job {{ $labels.job_name }} failed. Members read the size when they stop, to know whether they leave the ensemble; do not change the number of members before it is written.
         summary: The size of ZooKeeper zk is not written
-      expr: max by (job_name) (max_over_time(timestamp(kube_job_failed{namespace="streams",job_name=~"zk-size-[0-9]+-[0-9a-f]{8}",condition="true"} > 0)[1d:1m])) > scalar(max(max_over_time(timestamp(kube_job_complete{namespace="streams",job_name=~"zk-size-[0-9]+-[0-9a-f]{8}",condition="true"} > 0)[1d:1m])) or vector(0))
+      expr: max by (job_name) (max_over_time(kube_job_failed{namespace="streams",job_name=~"zk-size-[0-9]+-[0-9a-f]{8}",condition="true"}[1d])) > 0 and max by (job_name) (max_over_time(kube_job_status_start_time{namespace="streams",job_name=~"zk-size-[0-9]+-[0-9a-f]{8}"}[1d])) > scalar(max(max_over_time(kube_job_status_completion_time{namespace="streams",job_name=~"zk-size-[0-9]+-[0-9a-f]{8}"}[1d])) or vector(0))
       labels:
         namespace: streams
         severity: warning

@@ -68,9 +68,10 @@ constexpr AlertRow kZookeeper[] = {
      "{{ printf \"%.0f\" $value }} % of [[data_size]] are used. A member that cannot write ends; more than [[spare]] "
      "of [[replicas]] stop the ensemble."},
     {"ZookeeperSizeNotWritten",
-     // Jobs are deleted when they have ended: one that failed was seen later than any that did not.
-     "max by (job_name) (max_over_time(timestamp(kube_job_failed{[[size_jobs]],condition=\"true\"} > 0)[1d:1m])) > "
-     "scalar(max(max_over_time(timestamp(kube_job_complete{[[size_jobs]],condition=\"true\"} > 0)[1d:1m])) or vector(0))",
+     // One that has failed began after the last one that was completed; both may have been deleted since.
+     "max by (job_name) (max_over_time(kube_job_failed{[[size_jobs]],condition=\"true\"}[1d])) > 0 and "
+     "max by (job_name) (max_over_time(kube_job_status_start_time{[[size_jobs]]}[1d])) > "
+     "scalar(max(max_over_time(kube_job_status_completion_time{[[size_jobs]]}[1d])) or vector(0))",
      "", kWarning, "The size of ZooKeeper [[cluster]] is not written",
      "The Job {{ $labels.job_name }} failed. Members read the size when they stop, to know whether they leave the "
      "ensemble; do not change the number of members before it is written."},

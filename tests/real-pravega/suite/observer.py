@@ -27,7 +27,7 @@ class Observer:
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
-        self._created: dict[tuple[str, str, str], float] = {}
+        self._times: dict[object, float] = {}
         self.silent = False  # kube-state-metrics is gone
         self.hidden = False  # the list of pods is empty
         list(self._workloads())
@@ -83,6 +83,9 @@ class Observer:
         yield from self._containers()
         yield from self._volumes()
 
+    def _first_seen(self, what: object) -> float:
+        return self._times.setdefault(what, time.time() // 1)
+
     def _ready(self, namespace: str, kind: str, name: str) -> int:
         return sum(w.ready for w in self._running()
                    if (w.pod.namespace, w.pod.owner["kind"], w.pod.owner["metadata"]["name"]) == (namespace, kind, name))
@@ -91,7 +94,7 @@ class Observer:
         for namespace, workload in self._cluster.objects.all("StatefulSet", "Deployment"):
             kind, name = workload["kind"], workload["metadata"]["name"]
             labels = {"namespace": namespace, kind.lower(): name}
-            yield f"kube_{kind.lower()}_created", labels, self._created.setdefault((namespace, kind, name), time.time() // 1)
+            yield f"kube_{kind.lower()}_created", labels, self._first_seen((namespace, kind, name))
             yield f"kube_{kind.lower()}_status_replicas_ready", labels, self._ready(namespace, kind, name)
 
     def _budgets(self) -> Iterator[Sample]:
@@ -107,11 +110,14 @@ class Observer:
     def _jobs(self) -> Iterator[Sample]:
         latest = {w.pod.name: w for w in self._cluster.workers if w.pod.owner["kind"] == "Job"}
         for worker in latest.values():
-            if not worker.is_alive():
-                how = "complete" if worker.finished == 0 else "failed"
-                for condition in ("true", "false", "unknown"):
-                    yield (f"kube_job_{how}", {"namespace": worker.pod.namespace, "job_name": worker.pod.owner["metadata"]["name"],
-                                               "condition": condition}, condition == "true")
+            labels = {"namespace": worker.pod.namespace, "job_name": worker.pod.owner["metadata"]["name"]}
+            yield "kube_job_status_start_time", labels, self._first_seen((worker, "begun"))
+            if worker.is_alive():
+                continue
+            if worker.finished == 0:
+                yield "kube_job_status_completion_time", labels, self._first_seen((worker, "complete"))
+            else:
+                yield "kube_job_failed", {**labels, "condition": "true"}, 1
 
     def _containers(self) -> Iterator[Sample]:
         for worker in self._running():
