@@ -262,9 +262,20 @@ cases:
       pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
       pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-1",exported_container="3"}: _x61 0+30x100
     at: 80m
+  - name: appends were held back, and are no longer
+    change:
+      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 100+10x5 27x100
+    at: 100m
+  - name: appends stand still
+    change:
+      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 25000x100
+    at: 80m
+    fires:
+      SegmentStoreThrottled:
+      - {labels: {pod: pv-pravega-segment-store-0, exported_container: "2", throttler: Cache}, values: {$value: 25000}}
   - name: appends are held back
     change:
-      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 250x100
+      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 230+1x100
     at: 80m
     fires:
       SegmentStoreThrottled:

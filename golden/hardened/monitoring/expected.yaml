@@ -1793,7 +1793,7 @@ spec:
       annotations:
         description: "Each batch of container {{ $labels.exported_container }} waits {{ $value }} ms because of {{ $labels.throttler }}: long-term storage or the bookies are too slow for what is written."
         summary: "{{ $labels.pod }} holds appends back"
-      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}) > 0
+      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} >= 25000 or pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} and changes(pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}[5m]) > 0) > 0
       for: 15m
       labels:
         namespace: streams

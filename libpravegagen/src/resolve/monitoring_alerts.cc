@@ -155,8 +155,11 @@ constexpr AlertRow kSegmentStore[] = {
      "back, and then writing stops."},
     // Batching is no throttling: it tells how long the last write took, also when nothing is written.
     {"SegmentStoreThrottled",
+     // The gauge keeps its last value when the throttling ends; while it lasts it stands still only at its most, 25 s.
      "max by (pod, exported_container, throttler) "
-     "(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"}) > 0",
+     "(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} >= 25000 or "
+     "pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} and "
+     "changes(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"}[5m]) > 0) > 0",
      "15m", kWarning, "{{ $labels.pod }} holds appends back",
      "Each batch of container {{ $labels.exported_container }} waits {{ $value }} ms because of {{ $labels.throttler "
      "}}: long-term storage or the bookies are too slow for what is written."},
