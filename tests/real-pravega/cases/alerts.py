@@ -73,7 +73,8 @@ CASES = (
          "BookieNoEnsemble BookieNoAckQuorum BookieTooFewWritable BookieMissing BookieUnderReplicated BookieEntriesUnreadable",
          "SegmentStoreNone SegmentStoreMissing SegmentContainersMissing BookieDrainBlocked SegmentStoreDrainBlocked"),
     Case("ZooKeeper's members do not reach one another", faults.partition, "ZookeeperNoLeader", "ControllerNone ControllerMissing"),
-    Case("ZooKeeper has no majority", faults.away(("zookeeper", 2)), "ZookeeperNoMajority ZookeeperNoLeader ZookeeperMissing"),
+    Case("ZooKeeper has no majority", faults.away(("zookeeper", 2)), "ZookeeperNoMajority ZookeeperNoLeader ZookeeperMissing",
+         "ControllerNone ControllerMissing"),  # their sessions expire
 )
 
 
