@@ -87,8 +87,8 @@ def tutorial(cluster: Cluster, pravegagen: pathlib.Path, init: str = "init") -> 
             typist.types(block.replace("init > cluster.yaml", f"{init} > cluster.yaml"))
 
 
-def moved(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    """Tools that put the objects into another namespace than the resources name."""
+def moved(cluster: Cluster, pravegagen: pathlib.Path, tool: str) -> None:
+    """A tool puts the objects into another namespace than the resources name."""
     typist = Typist(cluster, pravegagen, helm=path_of("helm4"))
     list(blocks("README.md", typist))
     install = {
@@ -99,20 +99,18 @@ def moved(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         "helm": "pravegagen render -n elsewhere -o chart=chart small.yaml\n"
                 "helm install pravega chart --namespace by-helm --create-namespace\n",
     }
-    for tool, commands in install.items():
-        stack = Stack(cluster, f"by-{tool}", "pv-pravega-controller")
-        with timed(f"moved by {tool}"):
-            typist.types(commands)
-            stack.wait()
-            stack.serves()
-        with timed("ZooKeeper's volumes name members of another namespace"):
-            for member in range(3):
-                rename = f"sed -i s/{stack.namespace}/elsewhere/ $(find /data -name 'zoo.cfg.dynamic*')"
-                stack.kubectl("exec", f"zk-{member}", "--", "bash", "-c", rename)
-            stack.kubectl("delete", "pod", "zk-0", "zk-1", "zk-2", "--grace-period=0", "--force")
-            stack.wait()
-            stack.serves()
-        cluster.kubectl("delete", "namespace", stack.namespace)
+    stack = Stack(cluster, f"by-{tool}", "pv-pravega-controller")
+    with timed(f"moved by {tool}"):
+        typist.types(install[tool])
+        stack.wait()
+        stack.serves()
+    with timed("ZooKeeper's volumes name members of another namespace"):
+        for member in range(3):
+            rename = f"sed -i s/{stack.namespace}/elsewhere/ $(find /data -name 'zoo.cfg.dynamic*')"
+            stack.kubectl("exec", f"zk-{member}", "--", "bash", "-c", rename)
+        stack.kubectl("delete", "pod", "zk-0", "zk-1", "zk-2", "--grace-period=0", "--force")
+        stack.wait()
+        stack.serves()
 
 
 def smaller(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -171,7 +169,7 @@ ALL = {
     "impatient": Case(impatient, 3),
     "tutorial": Case(tutorial, 1),
     "production": Case(functools.partial(tutorial, init="init --size=production"), 6),
-    "moved": Case(moved),
+    **{tool: Case(functools.partial(moved, tool=tool)) for tool in ("kustomize", "helm")},
     "smaller": Case(smaller, 5),
     "secrets": Case(credentials.follows, 1),
     "operators": Case(moves.from_operators, 2),
