@@ -34,6 +34,7 @@ TAGS = {"zookeeper": ["pravega/zookeeper:0.2.15"], "zookeeper-3.9": ["zookeeper:
         "bookkeeper": [f"pravega/bookkeeper:0.{minor}.0" for minor in (11, 12, 13)], "bookkeeper-4.17": ["apache/bookkeeper:4.17.3"],
         "pravega": ["pravega/pravega:0.13.0"], "pravega-0.12": ["pravega/pravega:0.12.0"], "pravega-0.11": ["pravega/pravega:0.11.0"],
         "client": ["test/client:1"]}
+ZOOKEEPER_HOME = "/apache-zookeeper-bin"  # its images start in a folder of user 1000
 PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
@@ -95,10 +96,10 @@ class Layer:
         info.size = len(content.encode())
         self._tar.addfile(info, io.BytesIO(content.encode()))
 
-    def folder(self, name: str, mode: int = 0o755) -> None:
+    def folder(self, name: str, mode: int = 0o755, owner: int = 0) -> None:
         if self._is_new(name):
             info = tarfile.TarInfo(name)
-            info.type, info.mode = tarfile.DIRTYPE, mode
+            info.type, info.mode, info.uid = tarfile.DIRTYPE, mode, owner
             self._tar.addfile(info)
 
     def link(self, name: str, target: str) -> None:
@@ -132,7 +133,7 @@ def debian(layer: Layer) -> None:
             layer.link(path[1:], os.readlink(path))
 
 
-def component(layer: Layer, stand_ins: pathlib.Path, jars: Iterable[str]) -> None:
+def component(layer: Layer, stand_ins: pathlib.Path, jars: Iterable[str], workdir: str) -> None:
     """The stand-ins, and the jars where the class path looks for them. /root is open to all: pods run as another user."""
     for path in sorted(stand_ins.rglob("*")):
         name = str(path.relative_to(stand_ins))
@@ -140,6 +141,8 @@ def component(layer: Layer, stand_ins: pathlib.Path, jars: Iterable[str]) -> Non
             layer.folder(name)
         else:
             layer.file(path, name, 0o755 if os.access(path, os.X_OK) or path.suffix == ".sh" else 0o644)
+    if workdir == ZOOKEEPER_HOME:
+        layer.folder(workdir[1:], owner=1000)
     for jar in jars:
         for parent in reversed(pathlib.Path(jar).parents[:-1]):
             layer.folder(str(parent)[1:])
@@ -177,8 +180,9 @@ def main() -> None:
             jars = store.classpath(name).split(":")
             if name == "bookkeeper":  # for its zu.jar, which leads to these
                 jars += store.classpath("zookeeper").split(":")
-            above = add_layer(name, functools.partial(component, stand_ins=laid[name].folder, jars=jars))
-            image(tags, laid[name].entrypoint, laid[name].workdir, below, above)
+            workdir = ZOOKEEPER_HOME if name.startswith("zookeeper") else laid[name].workdir
+            above = add_layer(name, functools.partial(component, stand_ins=laid[name].folder, jars=jars, workdir=workdir))
+            image(tags, laid[name].entrypoint, workdir, below, above)
         add_text("manifest.json", json.dumps(manifest))
 
 

@@ -81,10 +81,9 @@ def update(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner.stack = Stack(cluster, "streams", "pv-pravega-controller")
     then = f"git -C {shlex.quote(str(HERE))} show {FIRST}:golden/hardened/minimal"
     with timed(f"the objects of {FIRST} serve"):
-        owner.typist.types(f"{then}/input.yaml > cluster.yaml\nkubectl create namespace streams\n")
-        for part in ("-l app.kubernetes.io/instance=zk", ""):  # its probe loses a new member of ZooKeeper on a busy node
-            owner.typist.types(f"{then}/expected.yaml | kubectl apply --server-side {part} -f -\n")
-            owner.stack.wait()
+        owner.typist.types(f"{then}/input.yaml > cluster.yaml\nkubectl create namespace streams\n"
+                           f"{then}/expected.yaml | kubectl apply --server-side -f -\n")
+        owner.stack.wait()
         owner.stack.serves()
     owner.typist.types("pravegagen validate --old cluster.yaml cluster.yaml\n")
     counts = cluster.state / "ready-members"
