@@ -181,8 +181,11 @@ struct Options {
   FieldPath home;
   std::map<std::string, FieldPath> elsewhere = {};
 
+  // Of two values the JVM takes the later one in the alphabet.
   void add(std::string_view name, std::string_view value, FieldPath path) {
-    if (values.emplace(name, value).second) elsewhere.emplace(name, std::move(path));
+    if (option(values, name) >= value) return;
+    values.set(name, value);
+    elsewhere.insert_or_assign(std::string(name), std::move(path));
   }
   [[nodiscard]] FieldPath path_of(const std::string& name) const { return elsewhere.contains(name) ? elsewhere.at(name) : home / name; }
 };
