@@ -131,6 +131,7 @@ Owners owners_of(const Run& run) {
 
 Foundations foundations_of(const Run& run) {
   Foundations out;
+  if (run.platform.tool != Tool::kpt) return out;  // no other is told of them
   const auto add = [&](const auto& resource, const auto* below) {
     if (below != nullptr) out.emplace(resource.document, below->document);
   };

@@ -43,8 +43,8 @@ struct Plan {
 [[nodiscard]] JvmSizes sizes_in(const BookkeeperJvmOptions& jvm);
 
 // Fills in what is missing; the heap is what -Xms says at least. What is given stays, whether or not it fits; that is for the rules to say.
-// A share of the memory
-// (-XX:MaxRAMPercentage) is one of the limit: the images' Java 11.0.11 takes the node's where there are cgroups of version 2.
+// A share of the memory (-XX:MaxRAMPercentage) is one of the limit: the images' Java 11.0.11 takes the node's where there are cgroups of
+// version 2.
 [[nodiscard]] Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit);
 
 // The user's resources with memory request and limit as planned; the component's own amounts when there are none.
