@@ -152,7 +152,7 @@ class Stack:
         """A pod with the test client, on the first node, which no test stops."""
         self._clients += 1
         name = f"client-{self._clients}"
-        script = 'exec java -XX:TieredStopAtLevel=1 -Xmx256m -cp "/opt/classes:$(cat /opt/classpath)" Client "$@"'
+        script = 'exec java -XX:TieredStopAtLevel=1 -Xverify:none -Xmx256m -cp "/opt/classes:$(cat /opt/classpath)" Client "$@"'
         variables = {"CONTROLLER_URI": f"{'tls' if self.trusts else 'tcp'}://{self.controller}:9090", **self.variables}
         if self.trusts:
             variables["CLIENT_TRUST"] = "/trust/ca.crt"
@@ -178,7 +178,7 @@ class Stack:
         if self.outside:
             store = real_pravega.Store(print)
             paths = f"{store.classes}/client:{store.classpath('client')}"
-            self.cluster.inside("env", f"CONTROLLER_URI=tcp://{self.outside}", "java", "-Xmx256m", "-cp", paths, "Client", 240, *steps)
+            self.cluster.inside("env", f"CONTROLLER_URI=tcp://{self.outside}", "java", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", paths, "Client", 240, *steps)
             return
         self.finish_client(self.start_client(*steps))
 

@@ -72,7 +72,7 @@ run apiserver kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address
 ready "https://$master:6443/readyz"
 run controllers kube-controller-manager --kubeconfig="$pki/controllers.kubeconfig" --leader-elect=false --profiling=false \
   --use-service-account-credentials=true --service-account-private-key-file="$pki/sa.key" --root-ca-file="$pki/ca.crt" \
-  --flex-volume-plugin-dir=/run/flex
+  --flex-volume-plugin-dir=/run/flex --node-monitor-grace-period=30s
 run scheduler kube-scheduler --kubeconfig="$pki/scheduler.kubeconfig" --leader-elect=false --profiling=false
 
 # As kubeadm sets it up, but with an end to all names outside in place of another server. That end needs a block of its own, since CoreDNS
@@ -136,6 +136,7 @@ power() { # N
     while [[ ! -e $off ]] && kill -0 $! 2>/dev/null; do sleep 1; done
     kill -KILL $! 2>/dev/null || true
     wait $! || true
+    ip -n "node-$1" route replace blackhole "10.244.$1.0/24"
   done
 }
 for ((n = 1; n <= nodes; n++)); do

@@ -22,4 +22,7 @@ export LD_LIBRARY_PATH=$libraries:$made/lib/${libraries##*/}:$made/usr/lib/ganes
 echo '_rpc:x:65534:65534::/:' >passwd
 # shellcheck disable=SC2016
 unshare --mount sh -c 'mount --bind passwd /etc/passwd && exec "$0"' "$made/sbin/rpcbind"
-exec "$made/usr/bin/ganesha.nfsd" -F -L STDERR -f ganesha.conf -p ganesha.pid
+# It reaches files by their handles, through the first mount of their file system.
+# shellcheck disable=SC2016
+exec unshare --mount sh -c 'mount -o remount,bind,rw "$(findmnt -nfo TARGET "$(findmnt -nvo SOURCE -T .)")" && exec "$0" "$@"' \
+  "$made/usr/bin/ganesha.nfsd" -F -L STDERR -f ganesha.conf -p ganesha.pid

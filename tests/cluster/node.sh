@@ -18,6 +18,7 @@ ip route replace default via "$master"
 for ((other = 1; other <= nodes; other++)); do
   ((other == n)) || ip route replace "10.244.$other.0/24" via "10.0.0.$((10 + other))"
 done
+ip route replace unreachable "10.244.$n.0/24" # what a bridge says of a pod that is gone
 echo 1 >/proc/sys/net/ipv4/ip_forward
 
 # Layers never change, so that links to them do (as long as both names lie in one mount); the databases do change.

@@ -41,7 +41,7 @@ $(property dfs.namenode.datanode.registration.ip-hostname-check false)</configur
 SITE
 cp "$2/conf/hdfs-site.xml" "$2/conf/core-site.xml"
 # Java looks for cgroups where the machine's are, and fails.
-node() { java -XX:-UseContainerSupport -Djava.io.tmpdir="$2" -Xmx256m -cp "$2/conf:$here/conf:$(cat "$here/classpath")" "org.apache.hadoop.hdfs.server.$1" "${@:3}"; }
+node() { java -XX:TieredStopAtLevel=1 -XX:-UseContainerSupport -Djava.io.tmpdir="$2" -Xmx256m -cp "$2/conf:$here/conf:$(cat "$here/classpath")" "org.apache.hadoop.hdfs.server.$1" "${@:3}"; }
 node namenode.NameNode "$2" -format -nonInteractive
 node datanode.DataNode "$2" &
 node namenode.NameNode "$2"

@@ -39,6 +39,17 @@ ln -s "$built" "$files"
 pid=$!
 echo "$pid" >"$state/pid"
 
+limit() {
+  for folder in $groups; do
+    for file in "$folder"/memory.{limit_in_bytes,max}; do
+      [[ ! -e $file ]] || echo "${CLUSTER_MEMORY:-$((12 << 30))}" >"$file"
+    done
+    # Ten times the usual weight: sessions of ZooKeeper expire while servers wait for a processor.
+    [[ ! -e $folder/cpu.shares ]] || echo 10240 >"$folder/cpu.shares"
+    [[ ! -e $folder/cpu.weight ]] || echo 1000 >"$folder/cpu.weight"
+  done
+}
+
 # While some nodes are tainted pods would crowd on the others, and leave no room there for a bookie.
 ready() {
   (($("$here/k" get nodes --no-headers | grep -cw Ready) == nodes)) && [[ -z $("$here/k" get nodes -o 'jsonpath={..taints}') ]] &&
@@ -47,12 +58,9 @@ ready() {
 until ready >/dev/null 2>&1; do
   kill -0 "$pid" 2>/dev/null || { tail -n 20 "$state/logs/cluster.log" >&2; exit 1; }
   ((SECONDS < 300)) || { echo "not ready after 300 s; see $state/logs" >&2; exit 1; }
+  limit
   sleep 1
 done
-for folder in $groups; do
-  for limit in "$folder"/memory.{limit_in_bytes,max}; do
-    [[ ! -e $limit ]] || echo "${CLUSTER_MEMORY:-$((12 << 30))}" >"$limit"
-  done
-done
+limit
 echo "$nodes nodes are ready after $SECONDS s; $here/k is kubectl there"
 wait "$pid"

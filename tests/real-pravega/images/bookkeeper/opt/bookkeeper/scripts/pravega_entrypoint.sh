@@ -43,7 +43,7 @@ until echo srvr | socat -T 5 stdio "tcp:${BK_zkServers%%,*},connect-timeout=5" 2
     sleep 1
 done
 # One bookie makes the metadata, the others wait for it.
-if java -XX:TieredStopAtLevel=1 -jar /opt/libs/zu.jar first "$BK_zkServers" "$root" "$BK_zkLedgersRootPath/available/readonly"; then
+if java -XX:TieredStopAtLevel=1 -Xverify:none -jar /opt/libs/zu.jar first "$BK_zkServers" "$root" "$BK_zkLedgersRootPath/available/readonly"; then
     "$home/bin/bookkeeper" shell initnewcluster
 fi
 "$home/bin/bookkeeper" bookie

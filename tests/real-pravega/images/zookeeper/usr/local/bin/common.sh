@@ -11,4 +11,4 @@ ensemble() {
     if getent hosts "$CLIENT_HOST" >/dev/null; then echo "$CLIENT_HOST:$CLIENT_PORT"; else echo "localhost:$CLIENT_PORT"; fi
 }
 
-zu() { java -XX:TieredStopAtLevel=1 -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"; }
+zu() { java -XX:TieredStopAtLevel=1 -Xverify:none -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"; }

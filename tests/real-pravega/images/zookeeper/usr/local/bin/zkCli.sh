@@ -1,2 +1,2 @@
 #!/usr/bin/env bash
-exec java -XX:TieredStopAtLevel=1 -cp "/opt/zookeeper/conf:$(cat /opt/classpath)" org.apache.zookeeper.ZooKeeperMain "$@"
+exec java -XX:TieredStopAtLevel=1 -Xverify:none -cp "/opt/zookeeper/conf:$(cat /opt/classpath)" org.apache.zookeeper.ZooKeeperMain "$@"
