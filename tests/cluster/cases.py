@@ -42,6 +42,12 @@ def readme(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     stack = example(cluster, pravegagen)
     with timed("a pod of each kind is deleted"):
         stack.survives(stack.loses_pods)
+    stack.wait()
+    owner = moves.Owner(cluster, pravegagen, {})
+    list(blocks("README.md", owner.typist))
+    owner.stack, owner.input = stack, "-n streams small.yaml"
+    owner.changes("a bookie is decommissioned", {f"{moves.BK}.replicas": 3})
+    owner.has_none("pvc", "bk-bookie-3")
 
 
 def power(cluster: Cluster, pravegagen: pathlib.Path) -> None:

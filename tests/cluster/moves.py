@@ -22,11 +22,12 @@ class Owner:
         self.typist = Typist(cluster, pravegagen)
         self.stack = Stack(cluster, "default", "pravega-pravega-controller")
         self.settings = settings
+        self.input = "cluster.yaml"
         self.typist.types("pravegagen init > cluster.yaml\n")
 
     def command(self, words: str) -> str:
         settings = (f"--set={path}={json.dumps(value)}" for path, value in self.settings.items())
-        return f"pravegagen {words} {shlex.join(settings)} cluster.yaml"
+        return f"pravegagen {words} {shlex.join(settings)} {self.input}"
 
     def installs(self, what: str = "installed, events written and read") -> None:
         with timed(what):
