@@ -13,7 +13,7 @@ from suite.context import Context, GaveUp
 from suite.images import Store
 from suite.manifests import ManifestError
 
-CASES = ("base", "stopping", "metrics", "authentication", "tls", "tls_bookies", "ensemble", "official", "renewal", "upgrade", "minimal", "racks", "operator", "leaving", "apache", "rocksdb", "outage", "health", "alerts")
+CASES = ("base", "stopping", "metrics", "authentication", "tls", "tls_bookies", "ensemble", "official", "renewal", "upgrade", "racks", "leaving", "apache", "rocksdb", "outage", "health", "alerts")
 DEFAULT = ("base",)
 MONITORED = ("health", "alerts")
 

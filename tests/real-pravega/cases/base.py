@@ -11,10 +11,6 @@ PER_SECOND = 40
 
 def run(ctx):
     ctx.render()
-    exercise(ctx)
-
-
-def exercise(ctx):
     ctx.roll_out()
     with Wire({3181: "event-000"}) as wire:
         ctx.check("scope, stream, 1,000 events written and read back", ctx.client("create", f"write:0:{EVENTS}", f"read:{EVENTS}"))

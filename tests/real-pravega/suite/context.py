@@ -66,10 +66,10 @@ class Context:
 
     # Objects and pods
 
-    def render(self, file="base", specs=None, mode="hardened", but=()):
+    def render(self, file="base", specs=None, but=()):
         """Renders an input, changed by specs, and applies what comes out, without the kinds named by but."""
         path = file if isinstance(file, pathlib.Path) else inputs.INPUTS / f"{file}.yaml"
-        items = render(self.program, mode, inputs.text(path, specs))
+        items = render(self.program, inputs.text(path, specs))
         self.items = [item for item in items if item["kind"] not in but]
         if self._change:
             self._change(self.items)

@@ -48,9 +48,9 @@ def _text(content):
         return content
 
 
-def render(program, mode, text):
+def render(program, text):
     """What pravegagen makes of a text of custom resources."""
-    command = [program, "render", f"--mode={mode}", "--output=json", "-"]
+    command = [program, "render", "--output=json", "-"]
     done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=60)
     if done.returncode:
         raise ManifestError(f"{' '.join(command)}: exit code {done.returncode}\n{done.stderr}")
