@@ -124,7 +124,7 @@ def main():
                 failed += 1
                 print(f"{case['id']}: {item['text']}: {e or type(e).__name__}")
     print(f"{passed} passed, {failed} failed, {skipped} skipped")
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

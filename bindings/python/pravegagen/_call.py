@@ -68,7 +68,7 @@ class ObjectInfo:
     namespace: str  #: empty for an object without one
     name: str
     component: str  #: the part of the deployment that it belongs to, such as "bookie"
-    role: str  #: what it is to that part, such as "headless-service"
+    role: str  #: what it is to that part, such as "headlessService"
     text: str = field(default="", repr=False)  #: of a format that gives each by itself
 
 
