@@ -32,6 +32,11 @@ target_compile_options(pravegagen_settings INTERFACE
   $<$<COMPILE_LANGUAGE:CXX>:-Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor>
   $<$<BOOL:${PRAVEGAGEN_WERROR}>:-Werror>)
 
+# A render calls the C library some ten thousand times, for a few bytes each.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  target_compile_options(pravegagen_settings INTERFACE -fno-plt)
+endif()
+
 if(PRAVEGAGEN_SANITIZE)
   add_compile_options(-fsanitize=${PRAVEGAGEN_SANITIZE} -fno-omit-frame-pointer)
   # With a sanitizer g++ takes the checks for paths of the program, and these warnings are often wrong (says its manual).

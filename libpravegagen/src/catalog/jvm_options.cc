@@ -12,27 +12,27 @@ namespace {
 constexpr std::string_view kExtended = "-XX:";
 
 struct Option {
-  std::string name;   // what two options are the same by
-  std::string value;  // "+" or "-" for a switch
+  std::string_view name;   // what two options are the same by
+  std::string_view value;  // "+" or "-" for a switch
 };
 
 // pkg/util/pravegacluster.go UpdateOneJVMOption.
-Option parsed(const std::string& text) {
+Option parsed(std::string_view text) {
   if (text.starts_with("-Xms")) return {"-Xms", text.substr(4)};
   if (!text.starts_with(kExtended) || text.size() == kExtended.size()) return {text, ""};
-  const std::string_view rest = std::string_view(text).substr(kExtended.size());
-  if (rest.front() == '+' || rest.front() == '-') return {std::string(rest.substr(1)), std::string(rest.substr(0, 1))};
-  const std::vector<std::string_view> sides = split(rest, '=');
-  if (sides.size() < 2) return {text, ""};
-  return {std::string(sides[0]), std::string(sides[1])};
+  const std::string_view rest = text.substr(kExtended.size());
+  if (rest.front() == '+' || rest.front() == '-') return {rest.substr(1), rest.substr(0, 1)};
+  const std::size_t equals = rest.find('=');
+  if (equals == std::string_view::npos) return {text, ""};
+  const std::string_view value = rest.substr(equals + 1);
+  return {rest.substr(0, equals), value.substr(0, value.find('='))};
 }
 
 // pkg/util/pravegacluster.go GenerateJVMOption.
 std::string written(const Option& option) {
-  if (option.value.empty()) return option.name;
-  if (option.name == "-Xms") return option.name + option.value;
-  if (option.value == "+" || option.value == "-") return std::string(kExtended) + option.value + option.name;
-  return std::string(kExtended) + option.name + "=" + option.value;
+  if (option.value.empty() || option.name == "-Xms") return concat({option.name, option.value});
+  if (option.value == "+" || option.value == "-") return concat({kExtended, option.value, option.name});
+  return concat({kExtended, option.name, "=", option.value});
 }
 
 // Where the next option begins, or the argument of one such as --add-opens: at a blank outside of quotes, but not in a value. The size
@@ -63,13 +63,14 @@ std::string unquoted(std::string_view option) {
 
 std::vector<std::string> merge_jvm_options(const std::vector<std::string>& defaults, const std::vector<std::string>& custom) {
   std::vector<Option> merged;
+  merged.reserve(defaults.size() + custom.size());
   const auto take = [&](const std::string& text) {
-    Option option = parsed(text);
+    const Option option = parsed(text);
     const auto same = std::find_if(merged.begin(), merged.end(), [&](const Option& o) { return o.name == option.name; });
     if (same == merged.end()) {
-      merged.push_back(std::move(option));
+      merged.push_back(option);
     } else {
-      same->value = std::move(option.value);
+      same->value = option.value;
     }
   };
   std::for_each(defaults.begin(), defaults.end(), take);
@@ -82,6 +83,7 @@ std::vector<std::string> merge_jvm_options(const std::vector<std::string>& defau
 
 std::vector<std::string> single_jvm_options(const std::vector<std::string>& list) {
   std::vector<std::string> out;
+  out.reserve(list.size());
   for (const std::string& item : list) {
     std::string_view rest = trim(item);
     while (!rest.empty()) {

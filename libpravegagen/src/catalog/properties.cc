@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstdlib>
 #include <limits>
 
@@ -182,13 +183,22 @@ consteval Sizes sizes() {
 constexpr Sizes kSizes = sizes();
 constexpr std::size_t kProducts = 3;
 
+constexpr std::size_t kSlots = std::bit_ceil(2 * (kSizes.rows + kSizes.aliases));
+
+// Where the search for a name begins. Its end tells most apart.
+constexpr std::size_t first_slot(std::string_view name) {
+  constexpr std::size_t kTelling = 16;
+  auto hash = static_cast<std::uint32_t>(name.size());
+  for (const char c : name.substr(name.size() - std::min(name.size(), kTelling))) hash = 33 * hash + static_cast<unsigned char>(c);
+  return hash % kSlots;
+}
+
 struct Packed {
   std::array<char, kSizes.text> text = {};
   std::array<Property, kSizes.rows> properties = {};
-  std::array<PropertyAlias, kSizes.aliases> aliases = {};          // of each property, side by side
-  std::array<std::uint16_t, kSizes.aliases> aliases_by_name = {};  // by product, then bytewise
-  std::array<std::size_t, kProducts + 1> first_row = {};           // of each product
-  std::array<std::size_t, kProducts + 1> first_alias = {};
+  std::array<PropertyAlias, kSizes.aliases> aliases = {};  // of each property, side by side
+  std::array<std::size_t, kProducts + 1> first_row = {};   // of each product
+  std::array<std::uint16_t, kSlots> slots = {};            // a hash table of the properties, from 1 on, and then the aliases
 
   [[nodiscard]] constexpr std::string_view view(Property::Text of) const { return {text.data() + of.at, of.size}; }
 };
@@ -217,12 +227,10 @@ struct Packer {
     property.note_text = keep(row.comment);
     property.first_alias = static_cast<std::uint16_t>(aliases);
     for (std::size_t i = 0; i < property.aliases; ++i) {
-      packed.aliases_by_name.at(aliases) = static_cast<std::uint16_t>(aliases);
       packed.aliases.at(aliases++) = {keep(row.older.at(i).name), static_cast<std::uint16_t>(index), row.older.at(i).since};
     }
     packed.properties.at(index) = property;
     packed.first_row.at(static_cast<std::size_t>(property.product) + 1) = index + 1;
-    packed.first_alias.at(static_cast<std::size_t>(property.product) + 1) = aliases;
   }
 };
 
@@ -231,27 +239,16 @@ consteval Packed pack() {
   std::size_t index = 0;
   for (const Row& row : rows()) packer.take(row, index++);
   Packed& packed = packer.packed;
-  for (std::size_t i = 0; i < kProducts; ++i) {
-    const auto begin = packed.aliases_by_name.begin();
-    std::sort(begin + static_cast<std::ptrdiff_t>(packed.first_alias.at(i)),
-              begin + static_cast<std::ptrdiff_t>(packed.first_alias.at(i + 1)), [&](std::uint16_t a, std::uint16_t b) {
-                return packed.view(packed.aliases[a].name_text) < packed.view(packed.aliases[b].name_text);
-              });
+  for (std::size_t i = 0; i < kSizes.rows + kSizes.aliases; ++i) {
+    std::size_t slot =
+        first_slot(packed.view(i < kSizes.rows ? packed.properties.at(i).key_text : packed.aliases.at(i - kSizes.rows).name_text));
+    while (packed.slots.at(slot) != 0) slot = (slot + 1) % kSlots;
+    packed.slots.at(slot) = static_cast<std::uint16_t>(i + 1);
   }
   return packed;
 }
 
 constexpr Packed kPacked = pack();
-
-const PropertyAlias* find_alias(Product product, std::string_view name) {
-  const auto number = static_cast<std::size_t>(product);
-  const auto all = std::span(kPacked.aliases_by_name)
-                       .subspan(kPacked.first_alias[number], kPacked.first_alias[number + 1] - kPacked.first_alias[number]);
-  const auto found = std::lower_bound(all.begin(), all.end(), name,
-                                      [](std::uint16_t alias, std::string_view wanted) { return kPacked.aliases[alias].name() < wanted; });
-  if (found == all.end() || kPacked.aliases[*found].name() != name) return nullptr;
-  return &kPacked.aliases[*found];
-}
 
 consteval std::size_t count_prefixes() {
   std::size_t count = 0;
@@ -293,11 +290,12 @@ std::string_view Property::note() const { return kPacked.view(note_text); }
 std::string_view PropertyAlias::name() const { return kPacked.view(name_text); }
 
 FoundProperty find_property(Product product, std::string_view name) {
-  const std::span<const Property> all = properties_of(product);
-  const auto found = std::lower_bound(all.begin(), all.end(), name,
-                                      [](const Property& property, std::string_view wanted) { return property.key() < wanted; });
-  if (found != all.end() && found->key() == name) return {&*found, nullptr};
-  if (const PropertyAlias* alias = find_alias(product, name)) return {&kPacked.properties[alias->property], alias};
+  for (std::size_t slot = first_slot(name); kPacked.slots[slot] != 0; slot = (slot + 1) % kSlots) {
+    const std::size_t index = kPacked.slots[slot] - 1U;
+    const PropertyAlias* alias = index < kSizes.rows ? nullptr : &kPacked.aliases[index - kSizes.rows];
+    const Property& property = kPacked.properties[alias != nullptr ? alias->property : index];
+    if (property.product == product && (alias != nullptr ? alias->name() : property.key()) == name) return {&property, alias};
+  }
   return {find_prefix(product, name), nullptr};
 }
 

@@ -243,8 +243,13 @@ std::vector<RenderedObject> rendered_objects(const Graph& graph) {
   out.reserve(graph.nodes.size());
   for (const Node& node : graph.nodes) {
     const kube::ObjectMeta& meta = kube::metadata(node.object);
-    out.push_back({std::string(kube::api_version(node.object)), std::string(kube::kind(node.object)), meta.namespace_, meta.name,
-                   std::string(component_text(node.component)), std::string(role_text(node.role)), Value()});
+    RenderedObject& object = out.emplace_back();
+    object.api_version.append(kube::api_version(node.object));
+    object.kind.append(kube::kind(node.object));
+    object.namespace_ = meta.namespace_;
+    object.name = meta.name;
+    object.component.append(component_text(node.component));
+    object.role.append(role_text(node.role));
   }
   return out;
 }

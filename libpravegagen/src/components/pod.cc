@@ -6,32 +6,21 @@
 
 namespace pvg::build {
 
+// Of a pod: its lists begin with room for them.
+constexpr std::size_t kUsualVolumes = 6;
+
 kube::ObjectMeta metadata(std::string_view name, const WorkloadModel& workload, const TextMap& labels, const TextMap& annotations) {
-  return {std::string(name), workload.namespace_, "", labels, annotations};
+  return {std::string(name), workload.namespace_, {}, labels, annotations};
 }
 
-kube::EnvVar text_env(std::string_view name, std::string_view value) {
-  kube::EnvVar out;
-  out.name = name;
-  out.value = value;
-  return out;
-}
+kube::EnvVar text_env(std::string_view name, std::string_view value) { return {std::string(name), std::string(value), {}, {}, {}, {}}; }
 
 kube::EnvVar field_env(std::string_view name, std::string_view field_path, std::string_view version) {
-  kube::EnvVar out;
-  out.name = name;
-  out.field_path = field_path;
-  out.field_version = version;
-  return out;
+  return {std::string(name), {}, std::string(field_path), std::string(version), {}, {}};
 }
 
 kube::EnvVar secret_env(std::string_view name, std::string_view secret, std::string_view key, bool is_optional) {
-  kube::EnvVar out;
-  out.name = name;
-  out.secret = secret;
-  out.secret_key = key;
-  out.secret_is_optional = is_optional;
-  return out;
+  return {std::string(name), {}, {}, {}, std::string(secret), std::string(key), is_optional};
 }
 
 kube::VolumeMount mount(std::string_view volume, std::string_view path, std::string_view sub_path) {
@@ -46,10 +35,11 @@ kube::Container container(std::string_view name, const WorkloadModel& workload) 
   out.command = workload.command;
   out.resources = workload.pass_through.resources;
   out.pre_stop = workload.pre_stop;
-  if (workload.startup) out.startup_probe = *workload.startup;
+  out.startup_probe = workload.startup;
   out.readiness_probe = workload.readiness;
   out.liveness_probe = workload.liveness;
   out.security_context = workload.pass_through.container_security_context;
+  out.volume_mounts.reserve(kUsualVolumes);
   for (const EnvModel& env : workload.env) out.env.emplace_back(text_env(env.name, env.value));
   return out;
 }
@@ -137,6 +127,7 @@ kube::Volume volume(const TextVolume& model) {
 
 std::vector<kube::ClaimTemplate> claim_templates(const std::vector<ClaimModel>& claims) {
   std::vector<kube::ClaimTemplate> out;
+  out.reserve(claims.size());
   for (const ClaimModel& claim : claims) {
     out.push_back({{claim.name, claim.namespace_, "", claim.labels, claim.annotations}, claim.spec, claim.typed});
   }
@@ -200,6 +191,7 @@ kube::PodTemplate pod(const WorkloadModel& workload) {
   kube::PodTemplate out;
   out.metadata.labels = workload.labels.pod;
   out.metadata.annotations = workload.pod_annotations;
+  out.spec.volumes.reserve(kUsualVolumes);
   for (const PreparationModel& model : workload.preparations) {
     out.spec.init_containers.emplace_back(preparation(model, workload));
   }
@@ -223,7 +215,7 @@ void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod) 
   pod.merged = strategic_merge(kube::pod_template_value(pod), workload.pod_patch, "PodTemplateSpec");
 }
 
-kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate pod) {
+kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {
   kube::StatefulSet out;
   out.metadata = metadata(workload.name, workload, workload.labels.object, workload.object_annotations);
   out.service_name = service;

@@ -61,7 +61,7 @@ void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Cont
 void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod);
 
 // The set around a pod; claim templates are added by the caller.
-[[nodiscard]] kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate pod);
+[[nodiscard]] kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod);
 
 // The account of the workload's pods, when one is made.
 void add_account(const WorkloadModel& workload, Component component, Graph& graph);

@@ -134,6 +134,7 @@ kube::ObjectMeta& metadata_of(kube::Object& object) {
 }
 
 void add_tool_annotations(const Platform& platform, const Foundations& foundations, Graph& graph) {
+  if (platform.tool == Tool::kubectl) return;
   const std::vector<int> waves = waves_of(graph);
   if (platform.tool == Tool::kpt) return tell_kpt(foundations, waves, graph);
   for (std::size_t i = 0; i < waves.size(); ++i) {

@@ -56,8 +56,9 @@ kube::Service service(const ZookeeperServiceModel& model, const WorkloadModel& w
   out.type = model.type;
   if (model.headless) out.cluster_ip = "None";
   if (model.publishes_not_ready) out.publish_not_ready_addresses = true;
+  out.ports.reserve(model.ports.size());
   for (const ZookeeperServiceModel::Port& port : model.ports) {
-    out.ports.push_back({port.name, port.number, "", build::target_port(port.target)});
+    out.ports.emplace_back(port.name, port.number, std::string(), build::target_port(port.target));
   }
   out.selector = workload.labels.target;
   return out;

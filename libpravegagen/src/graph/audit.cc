@@ -1,10 +1,10 @@
 #include "graph/audit.h"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
+#include <vector>
 
 #include "graph/audit_pod.h"
 #include "text/kubernetes_names.h"
@@ -47,8 +47,11 @@ void audit_labels(const TextMap& labels, const TextMap& audited, Findings& findi
   if (labels == audited) return;
   auto same = audited.begin();
   for (const auto& [key, value] : labels) {
-    if (same != audited.end() && same->first == key && (same++)->second == value) continue;
-    auto problem = qualified_name_problem(key);
+    int order = 1;
+    while (same != audited.end() && (order = same->first.compare(key)) < 0) ++same;
+    const bool has_key = order == 0;
+    if (has_key && (same++)->second == value) continue;
+    auto problem = has_key ? std::nullopt : qualified_name_problem(key);
     if (problem) {
       findings.error(Code::illegal_label, findings.path_to_text(key, value), "the label key \"" + key + "\" " + *problem);
     }
@@ -71,6 +74,7 @@ void audit_annotations(const TextMap& annotations, Findings& findings) {
                      "keep long texts in a ConfigMap");
     }
     // The API server compares annotation keys without regard to case.
+    if (!qualified_name_problem(key)) continue;
     if (const auto problem = qualified_name_problem(lower_case(key))) {
       findings.error(Code::illegal_label, findings.path_to_text(key, value), "the annotation key \"" + key + "\" " + *problem);
     }
@@ -89,14 +93,14 @@ void audit_selector(const TextMap& selector, const TextMap& pod_labels, Findings
 }
 
 void audit_service(const kube::Service& service, Findings& findings) {
-  std::set<std::pair<std::int32_t, std::string>> taken;
   for (const kube::ServicePort& port : service.ports) {
     if (port.port < 1 || port.port > 65535) {
       findings.error(
           Code::illegal_port, {"spec"},
           "port " + port.name + " of " + findings.object_text() + " is " + std::to_string(port.port) + ", no number from 1 to 65535", "");
     }
-    if (!taken.insert({port.port, port.protocol}).second) {
+    const auto is_same = [&](const kube::ServicePort& other) { return other.port == port.port && other.protocol == port.protocol; };
+    if (std::any_of(service.ports.data(), &port, is_same)) {
       findings.error(Code::duplicate_in_outcome, {"spec"},
                      "two ports of " + findings.object_text() + " have the number " + std::to_string(port.port), "");
     }
@@ -161,7 +165,7 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
   audit_name(node, findings);
   const kube::ObjectMeta& meta = kube::metadata(node.object);
   const TextMap none;
-  audit_labels(meta.labels, before != nullptr && before->origin == node.origin ? kube::metadata(before->object).labels : none, findings);
+  audit_labels(meta.labels, before != nullptr ? kube::metadata(before->object).labels : none, findings);
   audit_annotations(meta.annotations, findings);
   if (const auto* service = std::get_if<kube::Service>(&node.object)) audit_service(*service, findings);
   if (const auto* map = std::get_if<kube::ConfigMap>(&node.object)) audit_data(map->data, findings);
@@ -178,29 +182,41 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
   if (const auto* job = std::get_if<kube::Job>(&node.object)) audit_template(job->pod, meta, {}, {}, findings);
 }
 
-using Identity = std::tuple<std::string_view, std::string_view, std::string_view>;  // name, kind, namespace
+// The length of the name, which tells most apart; name, kind, namespace.
+using Identity = std::tuple<std::size_t, std::string_view, std::string_view, std::string_view>;
+// In order, the earlier one of two that are the same first.
+using Identities = std::vector<std::pair<Identity, const Node*>>;
 
-Identity identity(const Node& node) {
-  const kube::ObjectMeta& meta = kube::metadata(node.object);
-  return {meta.name, kube::kind(node.object), meta.namespace_};
+Identities identities(const Graph& graph) {
+  Identities all;
+  all.reserve(graph.nodes.size());
+  for (const Node& node : graph.nodes) {
+    const kube::ObjectMeta& meta = kube::metadata(node.object);
+    all.push_back({{meta.name.size(), meta.name, kube::kind(node.object), meta.namespace_}, &node});
+  }
+  std::sort(all.begin(), all.end());
+  return all;
 }
 
-// Two resources can make the same object: a PravegaCluster and a BookkeeperCluster with unlucky suffixes. Returns all objects.
-std::set<Identity> audit_unique(const Graph& graph, Mode mode, Diagnostics& diagnostics) {
-  std::set<Identity> objects;
-  for (const Node& node : graph.nodes) {
-    if (objects.insert(identity(node)).second) continue;
-    Findings findings(node, mode, diagnostics);
+// Two resources can make the same object: a PravegaCluster and a BookkeeperCluster with unlucky suffixes.
+void audit_unique(const Identities& objects, Mode mode, Diagnostics& diagnostics) {
+  std::set<const Node*> seconds;  // in the graph's order
+  for (std::size_t i = 1; i < objects.size(); ++i) {
+    if (objects[i].first == objects[i - 1].first) seconds.insert(objects[i].second);
+  }
+  for (const Node* node : seconds) {
+    Findings findings(*node, mode, diagnostics);
     findings.error(Code::duplicate_in_outcome, {"metadata", "name"}, findings.object_text() + " is made twice in this run",
                    "give the resources different names");
   }
-  return objects;
 }
 
-void audit_service_names(const Graph& graph, const std::set<Identity>& objects, Mode mode, Diagnostics& diagnostics) {
+void audit_service_names(const Graph& graph, const Identities& objects, Mode mode, Diagnostics& diagnostics) {
   for (const Node& node : graph.nodes) {
     const auto* set = std::get_if<kube::StatefulSet>(&node.object);
-    if (set == nullptr || objects.contains({set->service_name, "Service", set->metadata.namespace_})) continue;
+    if (set == nullptr) continue;
+    const Identity service = {set->service_name.size(), set->service_name, "Service", set->metadata.namespace_};
+    if (std::ranges::binary_search(objects, service, {}, &Identities::value_type::first)) continue;
     Findings findings(node, mode, diagnostics);
     findings.harm(Code::service_missing, {},
                   "the serviceName of " + findings.object_text() + ", \"" + set->service_name +
@@ -215,10 +231,13 @@ void audit(const Graph& graph, Mode mode, Diagnostics& diagnostics) {
   const Node* before = nullptr;
   for (const Node& node : graph.nodes) {
     Findings findings(node, mode, diagnostics);
+    // What is wrong is said at each resource that has it.
+    if (before != nullptr && before->origin != node.origin && diagnostics.has_errors()) before = nullptr;
     audit_object(node, before, findings);
     before = &node;
   }
-  const std::set<Identity> objects = audit_unique(graph, mode, diagnostics);
+  const Identities objects = identities(graph);
+  audit_unique(objects, mode, diagnostics);
   audit_service_names(graph, objects, mode, diagnostics);
 }
 

@@ -1,7 +1,7 @@
 #include "graph/audit_pod.h"
 
 #include <algorithm>
-#include <map>
+#include <array>
 #include <set>
 #include <string>
 
@@ -17,6 +17,29 @@ namespace {
 
 using kube::OrUser;
 
+// A set that takes no memory for the few names which most pods have.
+class NameSet {
+ public:
+  [[nodiscard]] bool contains(std::string_view name) const {
+    return std::find(few_.data(), few_.data() + count_, name) != few_.data() + count_ || more_.contains(name);
+  }
+  // Whether it is new.
+  bool insert(std::string_view name) {
+    if (contains(name)) return false;
+    if (count_ < few_.size()) {
+      few_[count_++] = name;
+    } else {
+      more_.insert(name);
+    }
+    return true;
+  }
+
+ private:
+  std::array<std::string_view, 8> few_;
+  std::size_t count_ = 0;
+  std::set<std::string_view> more_;
+};
+
 // The name of one of ours or of the user's, and the user's value when it is one.
 struct Named {
   std::string_view name;
@@ -31,16 +54,15 @@ Named named(const OrUser<T>& item) {
 }
 
 // Reports at the user's value when there is one, else where a text asks for what has this name or path.
-void report(Code code, const Value* user, std::string_view member, std::string_view name_or_path, std::string message, std::string hint,
-            Findings& findings) {
+[[gnu::cold]] void report(Code code, const Value* user, std::string_view member, std::string_view name_or_path, std::string message,
+                          std::string hint, Findings& findings) {
   findings.error(code, user != nullptr ? findings.path_to(*user, member) : findings.path_to_volume(name_or_path), std::move(message),
                  std::move(hint));
 }
 
 // Names that are illegal or taken. What the user wrote is at fault, also when it comes before what we add.
 template <typename T>
-void audit_names(const std::vector<OrUser<T>>& items, std::string_view what, const std::set<std::string_view>& ours,
-                 std::set<std::string_view>& taken, Findings& findings) {
+void audit_names(const std::vector<OrUser<T>>& items, std::string_view what, const NameSet& ours, NameSet& taken, Findings& findings) {
   for (const OrUser<T>& item : items) {
     const Named it = named(item);
     if (const auto problem = dns_label_problem(it.name)) {
@@ -48,7 +70,7 @@ void audit_names(const std::vector<OrUser<T>>& items, std::string_view what, con
              "the name \"" + std::string(it.name) + "\" of a " + std::string(what) + " " + *problem, "", findings);
     }
     const bool reserved = it.user != nullptr && ours.contains(it.name);
-    if (reserved || !taken.insert(it.name).second) {
+    if (reserved || !taken.insert(it.name)) {
       const std::string hint = reserved ? "\"" + std::string(it.name) + "\" is reserved: choose another name" : "";
       report(Code::duplicate_in_outcome, it.user, "name", it.name,
              "two of the pod's " + std::string(what) + "s are named \"" + std::string(it.name) + "\"", hint, findings);
@@ -57,14 +79,14 @@ void audit_names(const std::vector<OrUser<T>>& items, std::string_view what, con
 }
 
 template <typename T>
-void collect_ours(const std::vector<OrUser<T>>& items, std::set<std::string_view>& ours) {
+void collect_ours(const std::vector<OrUser<T>>& items, NameSet& ours) {
   for (const OrUser<T>& item : items) {
     if (const T* one = std::get_if<T>(&item)) ours.insert(one->name);
   }
 }
 
-void audit_mount(std::string_view volume, std::string_view path, const Value* user, const std::set<std::string_view>& volumes,
-                 std::set<std::string_view>& paths, Findings& findings) {
+void audit_mount(std::string_view volume, std::string_view path, const Value* user, const NameSet& volumes, NameSet& paths,
+                 Findings& findings) {
   if (!volumes.contains(volume)) {
     report(Code::mount_without_volume, user, "name", volume,
            "a mount at " + std::string(path) + " names the volume \"" + std::string(volume) + "\", which the pod has not", "", findings);
@@ -74,7 +96,7 @@ void audit_mount(std::string_view volume, std::string_view path, const Value* us
         Code::illegal_mount_path, user, "mountPath", path,
         "the mount path \"" + std::string(path) + "\" of volume " + std::string(volume) + (path.empty() ? " is empty" : " has a ':' in it"),
         "", findings);
-  } else if (!paths.insert(path).second) {
+  } else if (!paths.insert(path)) {
     report(Code::illegal_mount_path, user, "mountPath", path, "two volumes of a container are mounted at " + std::string(path), "",
            findings);
   }
@@ -82,7 +104,7 @@ void audit_mount(std::string_view volume, std::string_view path, const Value* us
 
 void audit_ports(const Value& ports, Findings& findings) {
   if (!ports.is_list()) return;
-  std::set<std::string_view> names;
+  NameSet names;
   for (const Value& port : ports.items()) {
     const Value* number = port.find("containerPort");
     const bool legal = number != nullptr && number->kind() == Kind::integer && number->integer() >= 1 && number->integer() <= 65535;
@@ -90,7 +112,7 @@ void audit_ports(const Value& ports, Findings& findings) {
       findings.error(Code::illegal_port, findings.path_to(port, "containerPort"), "a container port is no number from 1 to 65535", "");
     }
     const std::string_view name = port.text_at("name");
-    if (!name.empty() && !names.insert(name).second) {
+    if (!name.empty() && !names.insert(name)) {
       findings.error(Code::duplicate_in_outcome, findings.path_to(port, "name"),
                      "two ports of a container are named \"" + std::string(name) + "\"", "");
     }
@@ -115,14 +137,16 @@ void audit_resources(const Value& resources, Findings& findings) {
 // A container may have a variable twice, but `kubectl apply` knows them by name: on a server it refuses the object, and from a client
 // the next change loses one. Ours come first.
 void audit_variables(const std::vector<OrUser<kube::EnvVar>>& variables, Findings& findings) {
-  std::map<std::string_view, bool> is_ours;
+  NameSet all;
+  NameSet ours;
   for (const OrUser<kube::EnvVar>& variable : variables) {
     const Named it = named(variable);
-    const auto [first, is_new] = is_ours.emplace(it.name, it.user == nullptr);
+    const bool is_new = all.insert(it.name);
+    if (is_new && it.user == nullptr) ours.insert(it.name);
     if (is_new || it.user == nullptr) continue;
     const std::string name = "\"" + std::string(it.name) + "\"";
     findings.harm(Code::duplicate_in_outcome, findings.path_to(*it.user, "name"), "a container has the variable " + name + " twice",
-                  first->second ? name + " is set without you: leave it out" : "leave one out");
+                  ours.contains(it.name) ? name + " is set without you: leave it out" : "leave one out");
   }
 }
 
@@ -151,8 +175,8 @@ void audit_image(const std::string& image, FieldPath path, Findings& findings) {
   if (problem) findings.harm(Code::refused_value, std::move(path), "the image \"" + image + "\" " + *problem);
 }
 
-void audit_container(const OrUser<kube::Container>& item, const std::set<std::string_view>& volumes, Findings& findings) {
-  std::set<std::string_view> paths;
+void audit_container(const OrUser<kube::Container>& item, const NameSet& volumes, Findings& findings) {
+  NameSet paths;
   if (const auto* ours = std::get_if<kube::Container>(&item)) {
     for (const OrUser<kube::VolumeMount>& mount : ours->volume_mounts) {
       if (const auto* one = std::get_if<kube::VolumeMount>(&mount)) {
@@ -268,15 +292,15 @@ void audit_pod(const kube::PodSpec& pod, const std::vector<kube::ClaimTemplate>&
     findings.error(Code::no_container, {"metadata", "name"}, "the pods of " + findings.object_text() + " have no container",
                    "the partial pod template takes it away: leave its directives out");
   }
-  std::set<std::string_view> our_containers;
-  std::set<std::string_view> containers;
+  NameSet our_containers;
+  NameSet containers;
   collect_ours(pod.init_containers, our_containers);
   collect_ours(pod.containers, our_containers);
   audit_names(pod.init_containers, "container", our_containers, containers, findings);
   audit_names(pod.containers, "container", our_containers, containers, findings);
 
-  std::set<std::string_view> our_volumes;
-  std::set<std::string_view> volumes;
+  NameSet our_volumes;
+  NameSet volumes;
   collect_ours(pod.volumes, our_volumes);
   audit_names(pod.volumes, "volume", our_volumes, volumes, findings);
   audit_replaced_volumes(pod.volumes, claims, findings);

@@ -25,12 +25,12 @@ class Findings {
   [[nodiscard]] std::string object_text() const;
 
   // What the API server refuses.
-  void error(Code code, FieldPath path, std::string message, std::string hint = {});
+  [[gnu::cold]] void error(Code code, FieldPath path, std::string message, std::string hint = {});
   // What does not work although the API server takes it: a warning where the operators do the same.
-  void harm(Code code, FieldPath path, std::string message, std::string hint = {});
-  void warning(Code code, FieldPath path, std::string message, std::string hint = {});
+  [[gnu::cold]] void harm(Code code, FieldPath path, std::string message, std::string hint = {});
+  [[gnu::cold]] void warning(Code code, FieldPath path, std::string message, std::string hint = {});
   // A value of the right type that the API server does not take, or the member of it.
-  void refused(const Value& value, std::string_view member, std::string message, std::string hint = {});
+  [[gnu::cold]] void refused(const Value& value, std::string_view member, std::string message, std::string hint = {});
 
   // Where the user wrote a value, or its member; the spec as a whole for one that has no place of its own.
   [[nodiscard]] FieldPath path_to(const Value& value, std::string_view member = {}) const;

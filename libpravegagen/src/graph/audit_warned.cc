@@ -38,7 +38,8 @@ constexpr std::array<std::string_view, 9> kFormerVolumes = {
 
 // "500m" of memory is half a byte. Amounts of our own have no place in the text, and are whole.
 void audit_bytes(const Value& amounts, Findings& findings) {
-  for (const std::string_view name : {"memory", "ephemeral-storage", "storage"}) {
+  constexpr std::array<std::string_view, 3> kOfBytes = {"memory", "ephemeral-storage", "storage"};
+  for (const std::string_view name : kOfBytes) {
     const Value& written = at(amounts, name);
     if (written.span() == Span{}) continue;
     const auto amount = quantity_of(&written);

@@ -56,7 +56,7 @@ struct Graph {
   std::vector<Node> nodes;
 
   void add(Component component, Role role, const Document* origin, kube::Object&& object) {
-    nodes.push_back({component, role, origin, std::move(object), {}, nullptr});
+    nodes.emplace_back(component, role, origin, std::move(object));
   }
 };
 

@@ -1,6 +1,7 @@
 #include "model/java_options.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "catalog/jvm_options.h"
 #include "catalog/shell_text.h"
@@ -9,11 +10,14 @@
 namespace pvg {
 
 TextList java_options(std::string_view cluster, const TextList& jvm_options, std::initializer_list<const TextMap*> properties) {
-  TextList all = merge_jvm_options({"-Dpravegaservice.clusterName=" + std::string(cluster)}, jvm_options);
+  TextList merged = merge_jvm_options({concat({"-Dpravegaservice.clusterName=", cluster})}, jvm_options);
+  // Properties first, which is nearly the order.
+  TextList all;
   for (const TextMap* map : properties) {
-    all.reserve(all.size() + map->size());
+    all.reserve(all.size() + map->size() + merged.size());
     for (const auto& [name, value] : *map) all.push_back(concat({"-D", name, "=", value}));
   }
+  std::move(merged.begin(), merged.end(), std::back_inserter(all));
   std::sort(all.begin(), all.end());
   return all;
 }
@@ -40,20 +44,15 @@ std::string start_script_text(std::string_view value) {
 }
 
 std::string start_script_text(TextList options) {
-  std::stable_partition(options.begin(), options.end(), [](const std::string& option) { return unlocks_others(option); });
-  std::string out;
-  for (const std::string& option : options) {
-    if (!out.empty()) out += ' ';
-    if (find_shell_sign(option) == std::string::npos) {
-      out += option;
-      continue;
-    }
+  if (std::ranges::any_of(options, unlocks_others)) std::ranges::stable_partition(options, unlocks_others);
+  for (std::string& option : options) {
+    if (find_shell_sign(option) == std::string::npos) continue;
     // The name in front of a value stays readable.
     const std::size_t value = option.find('=') + 1;
     const bool plain_name = find_shell_sign(option.substr(0, value)) == std::string::npos;
-    out += plain_name ? option.substr(0, value) + start_script_text(std::string_view(option).substr(value)) : start_script_text(option);
+    option = plain_name ? option.substr(0, value) + start_script_text(std::string_view(option).substr(value)) : start_script_text(option);
   }
-  return out;
+  return join(options, " ");
 }
 
 }  // namespace pvg

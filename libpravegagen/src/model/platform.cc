@@ -1,4 +1,5 @@
 #include "model/platform.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -108,14 +109,11 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
 }
 
 std::string image_on(const Platform& platform, std::string_view repository, std::string_view tag) {
-  const std::string plain = std::string(repository) + ":" + std::string(tag);
-  std::string out;
-  if (!platform.registry.empty()) {
-    const std::string_view path = has_registry(repository) ? repository.substr(repository.find('/') + 1) : repository;
-    out = platform.registry + (platform.registry.ends_with('/') ? "" : "/") + std::string(path) + ":" + std::string(tag);
-  } else {
-    out = plain;
-  }
+  std::string plain = concat({repository, ":", tag});
+  if (platform.registry.empty() && platform.digests.empty()) return plain;
+  const std::string_view path = has_registry(repository) ? repository.substr(repository.find('/') + 1) : repository;
+  std::string out =
+      platform.registry.empty() ? plain : concat({platform.registry, platform.registry.ends_with('/') ? "" : "/", path, ":", tag});
   auto digest = platform.digests.find(plain);
   if (digest == platform.digests.end()) digest = platform.digests.find(out);
   if (digest != platform.digests.end()) out += "@" + digest->second;

@@ -1,6 +1,7 @@
 #include "model/probe_commands.h"
 
 #include "resources/version.h"
+#include "text/trim.h"
 
 namespace pvg::probe_commands {
 
@@ -13,12 +14,12 @@ std::vector<std::string> shell(std::string script) { return {"/bin/sh", "-c", st
 
 std::vector<std::string> listens(std::int32_t port) {
   const std::string number = std::to_string(port);
-  return shell("netstat -ltn 2> /dev/null | grep " + number + " || ss -ltn 2> /dev/null | grep " + number);
+  return shell(concat({"netstat -ltn 2> /dev/null | grep ", number, " || ss -ltn 2> /dev/null | grep ", number}));
 }
 
 std::vector<std::string> asks_health(std::int32_t rest_port, std::string_view what) {
-  const std::string url = "://localhost:" + std::to_string(rest_port) + "/v1/health/" + std::string(what) + "'";
-  return shell("curl -s -X GET 'http" + url + " || curl -s -k -X GET 'https" + url);
+  const std::string url = concat({"://localhost:", std::to_string(rest_port), "/v1/health/", what, "'"});
+  return shell(concat({"curl -s -X GET 'http", url, " || curl -s -k -X GET 'https", url}));
 }
 
 // Before 0.10 the controller is asked for its scopes: over TLS or not as JAVA_OPTS says, with a user that must be refused

@@ -1,10 +1,16 @@
 #include "model/scripts.h"
 
+#include <algorithm>
+
+#include "text/ascii.h"
+#include "text/trim.h"
+
 namespace pvg::scripts {
 
 std::string quoted(std::string_view text) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:,@%+=";
-  if (!text.empty() && text.find_first_not_of(kPlain) == std::string_view::npos) return std::string(text);
+  const auto is_plain = [](char c) { return is_letter(c) || (c >= '+' && c <= ':') || c == '_' || c == '@' || c == '%' || c == '='; };
+  if (!text.empty() && std::all_of(text.begin(), text.end(), is_plain)) return std::string(text);
+  if (text.find('\'') == std::string_view::npos) return concat({"'", text, "'"});
   std::string out = "'";
   for (const char c : text) {
     if (c == '\'') {
@@ -73,11 +79,12 @@ grep -qx java /proc/1/comm && exit 0
     return "${PIPESTATUS[0]}"
 }
 )";
-  return R"(#!/usr/bin/env bash
+  return concat({R"(#!/usr/bin/env bash
 # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
 
-)" + std::string(is_official ? kOfficial : kOperators) +
-         R"(
+)",
+                 is_official ? kOfficial : kOperators,
+                 R"(
 leave() {
     # Servers answer no one while they elect a leader. Who has left already may leave again.
     until zu remove "localhost:$CLIENT_PORT" "$id"; do
@@ -99,8 +106,8 @@ echo "pre-stop: member $id, ensemble of $size"
 if [ "$id" -gt "$size" ]; then
     leave
 fi
-)" + std::string(is_official ? kServerIsFirst : "") +
-         std::string(kStop);
+)",
+                 is_official ? kServerIsFirst : "", kStop});
 }
 
 std::string zookeeper_moved() {
@@ -130,26 +137,28 @@ fi
 std::string zookeeper_size(std::string_view cluster, std::string_view headless_service, std::string_view client_service,
                            std::int32_t client_port, std::int32_t size) {
   const std::string port = std::to_string(client_port);
-  const std::string client = std::string(client_service) + ":" + port;
-  const std::string node = quoted("/zookeeper-operator/" + std::string(cluster));
-  const std::string data = quoted("CLUSTER_SIZE=" + std::to_string(size));
-  // Where not even the API server has a name, nothing was learnt.
-  std::string out = "if ! getent hosts " + quoted(headless_service) + "; then\n";
-  out += "    getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }\n";
-  out += "    echo 'no ensemble yet'\n    exit 0\nfi\n";
-  // Not every image has a program for it.
-  out += "until timeout 10 bash -c " + quoted("exec 3<>/dev/tcp/" + std::string(client_service) + "/" + port + "; echo srvr >&3; cat <&3") +
-         " | grep -q '^Mode: '; do\n";
-  out += "    echo 'waiting for the ensemble'\n    sleep 5\ndone\n";
-  out += "zk() { timeout 60 zkCli.sh -server " + quoted(client) + " \"$@\"; }\n";
-  out += "zk create /zookeeper-operator ''\n";
-  out += "zk create " + node + " " + data + "\n";
-  out += "zk set " + node + " " + data + "\n";
-  // Its exit code is 0 too when it was never connected.
-  out += "zk get " + node + " | grep -qx " + data + " || exit 1\n";
-  // Some tools change the StatefulSet first. Who left before the size was known still has a vote.
-  out += "size=" + std::to_string(size) + "\n";
-  return out + R"(for _ in 1 2 3 4 5 6; do
+  const std::string count = std::to_string(size);
+  const std::string node = quoted(concat({"/zookeeper-operator/", cluster}));
+  const std::string data = quoted("CLUSTER_SIZE=" + count);
+  // clang-format off
+  return concat({
+      // Where not even the API server has a name, nothing was learnt.
+      "if ! getent hosts ", quoted(headless_service), "; then\n"
+      "    getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }\n"
+      "    echo 'no ensemble yet'\n    exit 0\nfi\n"
+      // Not every image has a program for it.
+      "until timeout 10 bash -c ", quoted(concat({"exec 3<>/dev/tcp/", client_service, "/", port, "; echo srvr >&3; cat <&3"})),
+      " | grep -q '^Mode: '; do\n"
+      "    echo 'waiting for the ensemble'\n    sleep 5\ndone\n"
+      "zk() { timeout 60 zkCli.sh -server ", quoted(concat({client_service, ":", port})), " \"$@\"; }\n"
+      "zk create /zookeeper-operator ''\n"
+      "zk create ", node, " ", data, "\n"
+      "zk set ", node, " ", data, "\n"
+      // Its exit code is 0 too when it was never connected.
+      "zk get ", node, " | grep -qx ", data, " || exit 1\n"
+      // Some tools change the StatefulSet first. Who left before the size was known still has a vote.
+      "size=", count, R"(
+for _ in 1 2 3 4 5 6; do
     members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
     surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
     [ -z "$members" ] || [ -n "$surplus" ] || exit 0
@@ -161,7 +170,8 @@ std::string zookeeper_size(std::string_view cluster, std::string_view headless_s
     sleep 5
 done
 [ -n "$members" ] && [ -z "$silent" ]
-)";
+)"});
+  // clang-format on
 }
 
 std::string storage_check(std::string_view path) {

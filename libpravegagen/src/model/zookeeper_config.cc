@@ -3,6 +3,9 @@
 #include <optional>
 #include <string_view>
 
+#include "text/trim.h"
+#include "value/text_appender.h"
+
 namespace pvg {
 
 namespace {
@@ -11,19 +14,21 @@ constexpr std::string_view kConsolePattern =
     "log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout\n"
     "log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n\n";
 
-void line(std::string& out, std::string_view key, std::string_view value) {
-  out += key;
-  out += '=';
-  out += value;
-  out += '\n';
+void line(TextAppender& out, std::string_view key, std::string_view value) {
+  out.need(key.size() + value.size() + 2);
+  out.put(key);
+  out.put('=');
+  out.put(value);
+  out.put('\n');
 }
 
-void line(std::string& out, std::string_view key, std::int64_t value) { line(out, key, std::to_string(value)); }
+void line(TextAppender& out, std::string_view key, std::int64_t value) { line(out, key, std::to_string(value)); }
 
-void line(std::string& out, std::string_view key, const std::optional<std::int64_t>& value) { line(out, key, value.value_or(0)); }
+void line(TextAppender& out, std::string_view key, const std::optional<std::int64_t>& value) { line(out, key, value.value_or(0)); }
 
 std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports) {
-  std::string out;
+  std::string text;
+  TextAppender out(text);
   for (const auto& [key, value] : config.additional_config.value_or(TextMap{})) line(out, key, value);
   line(out, "4lw.commands.whitelist", "cons, envi, conf, crst, srvr, stat, mntr, ruok");
   line(out, "dataDir", "/data");
@@ -51,29 +56,34 @@ std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports) 
   line(out, "admin.serverPort", std::int64_t{ports.admin_server});
   // The start script keeps the last line of a member's own copy, so nothing may follow this one.
   line(out, "dynamicConfigFile", "/data/zoo.cfg.dynamic");
-  return out;
+  out.finish();
+  return text;
 }
 
 std::string log4j() {
-  return "zookeeper.root.logger=CONSOLE\n"
-         "zookeeper.console.threshold=INFO\n"
-         "log4j.rootLogger=${zookeeper.root.logger}\n"
-         "log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
-         "log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}\n" +
-         std::string(kConsolePattern);
+  return concat(
+      {"zookeeper.root.logger=CONSOLE\n"
+       "zookeeper.console.threshold=INFO\n"
+       "log4j.rootLogger=${zookeeper.root.logger}\n"
+       "log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
+       "log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}\n",
+       kConsolePattern});
 }
 
 std::string log4j_quiet() {
-  return "log4j.rootLogger=ERROR, CONSOLE\n"
-         "log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
-         "log4j.appender.CONSOLE.Threshold=ERROR\n" +
-         std::string(kConsolePattern);
+  return concat(
+      {"log4j.rootLogger=ERROR, CONSOLE\n"
+       "log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
+       "log4j.appender.CONSOLE.Threshold=ERROR\n",
+       kConsolePattern});
 }
 
 }  // namespace
 
 std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {
-  std::string out = "#!/usr/bin/env bash\n\n";
+  std::string text;
+  TextAppender out(text);
+  out.add("#!/usr/bin/env bash\n\n");
   line(out, "DOMAIN", environment.domain);
   line(out, "QUORUM_PORT", std::int64_t{ports.quorum});
   line(out, "LEADER_PORT", std::int64_t{ports.leader_election});
@@ -83,7 +93,8 @@ std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnviron
   line(out, "ADMIN_SERVER_PORT", std::int64_t{ports.admin_server});
   line(out, "CLUSTER_NAME", environment.cluster);
   line(out, "CLUSTER_SIZE", std::int64_t{environment.size});
-  return out;
+  out.finish();
+  return text;
 }
 
 TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {

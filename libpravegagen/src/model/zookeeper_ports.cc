@@ -8,10 +8,9 @@ std::int32_t port_named(const Value& ports, std::string_view name) {
   std::int32_t number = 0;
   if (!ports.is_list()) return number;
   for (const Value& port : ports.items()) {
-    const Value* value = port.find("containerPort");
-    if (port.text_at("name") == name && value != nullptr && value->kind() == Kind::integer) {
-      number = static_cast<std::int32_t>(value->integer());
-    }
+    if (port.text_at("name") != name) continue;
+    const Value& value = at(port, "containerPort");
+    if (value.kind() == Kind::integer) number = static_cast<std::int32_t>(value.integer());
   }
   return number;
 }

@@ -84,13 +84,13 @@ class Linker {
   }
 
   template <typename From>
-  void report(Severity severity, Code code, const From& from, FieldPath path, std::string message, std::string hint) {
+  [[gnu::cold]] void report(Severity severity, Code code, const From& from, FieldPath path, std::string message, std::string hint) {
     diagnostics_.add(diagnostic_at(*from.document, severity, code, std::move(path), std::move(message), std::move(hint)));
   }
 
   // An error where the stack cannot work, which operator mode says as a warning.
   template <typename From>
-  void harm(Code code, const From& from, FieldPath path, std::string message, std::string hint) {
+  [[gnu::cold]] void harm(Code code, const From& from, FieldPath path, std::string message, std::string hint) {
     report(mode_ == Mode::operators ? Severity::warning : Severity::error, code, from, std::move(path), std::move(message),
            std::move(hint));
   }

@@ -6,6 +6,7 @@
 #include "model/security.h"
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg::hardened {
 
@@ -21,8 +22,8 @@ std::string_view app_text(App app) {
 }
 
 void add_all(const TextMap& from, TextMap& to) {
-  if (std::includes(to.begin(), to.end(), from.begin(), from.end())) return;
-  to.merge(std::exchange(to, from));
+  TextMap below = std::exchange(to, from);
+  to.merge(std::move(below));
 }
 
 }  // namespace
@@ -43,7 +44,7 @@ ComponentLabels labels(App app, std::string_view component, std::string_view clu
   TextMap object = instance_labels(app, component, cluster, platform);
   add_all(selector, object);
   TextMap pod = object;
-  add_all(target, pod);
+  if (target != selector) add_all(target, pod);
   // The user's labels are of the pods; what selects and what names the instance is not theirs to change.
   pod.merge(user);
   return {std::move(object), selector, target, std::move(pod)};
@@ -73,7 +74,11 @@ Value pass_through(const std::optional<Value>& member, std::string_view type) {
   return detail::pass_through(member, type, PassThroughAge::current);
 }
 
-std::vector<std::string> shell(std::string script) { return {"/bin/sh", "-c", std::move(script)}; }
+std::vector<std::string> shell(std::string script) {
+  std::vector<std::string> words = {"/bin/sh", "-c", ""};
+  words.back() = std::move(script);
+  return words;
+}
 
 void set_timing(const Timing& timing, const std::optional<Probe>& user, kube::Probe& probe) {
   const Probe& given = value_or_empty(user);
@@ -109,7 +114,7 @@ void keep_heap_dump(TextList& jvm_options, WorkloadModel& workload) {
     return option.starts_with("-XX:HeapDumpPath=") || option == "-XX:-HeapDumpOnOutOfMemoryError";
   });
   if (decided) return;
-  jvm_options.push_back("-XX:HeapDumpPath=" + std::string(kPath));
+  jvm_options.push_back(concat({"-XX:HeapDumpPath=", kPath}));
   workload.scratch.push_back({"heap-dumps", std::string(kPath), "", ""});
 }
 
@@ -138,8 +143,9 @@ Value resources(const Amounts& amounts) {
 }
 
 Value claim_spec(const Value& user, std::string_view size) {
+  static const Value kOneNode = Value::list({"ReadWriteOnce"});
   Value out = user.is_map() ? user : Value(Value::Map());
-  if (out.find("accessModes") == nullptr) out.set("accessModes", Value::list({"ReadWriteOnce"}));
+  if (out.find("accessModes") == nullptr) out.set("accessModes", kOneNode);
   Value* resources = out.find("resources");
   if (resources == nullptr) {
     out.set("resources", Value::map({{"requests", Value::map({{"storage", size}})}}));

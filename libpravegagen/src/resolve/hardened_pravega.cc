@@ -5,6 +5,7 @@
 
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -38,8 +39,8 @@ constexpr std::string_view kLogbackAfterLevel =
 
 // The certificate names the Service, not the loopback address, so it is not verified there.
 std::string ask_health(const HealthServer& server, std::string_view arguments, std::string_view what) {
-  return "curl -fsS " + std::string(server.tls ? "-k " : "") + "-m 4 " + std::string(arguments) + (server.tls ? "https" : "http") +
-         "://localhost:" + std::to_string(server.port) + "/v1/health/" + std::string(what);
+  return concat({"curl -fsS ", server.tls ? "-k " : "", "-m 4 ", arguments, server.tls ? "https" : "http",
+                 "://localhost:", std::to_string(server.port), "/v1/health/", what});
 }
 
 }  // namespace
@@ -48,7 +49,7 @@ ConfigModel logging_config(const PravegaResource& resource, const Platform& plat
   const std::string level = value_or_empty(value_or_empty(resource.spec.pravega).debug_logging) ? "DEBUG" : "INFO";
   return {names::logging_config(resource.name),
           instance_labels(App::pravega, "", resource.name, platform),
-          {{std::string(kLoggingFile), std::string(kLogbackBeforeLevel) + level + std::string(kLogbackAfterLevel)}}};
+          {{kLoggingFile, concat({kLogbackBeforeLevel, level, kLogbackAfterLevel})}}};
 }
 
 FilesModel logging_files(const PravegaResource& resource) {
@@ -60,7 +61,7 @@ TextMap config_data(const PravegaResource& resource, std::string_view wait_for) 
   return {
       {"AUTHORIZATION_ENABLED", detail::yes_or_no(value_or_empty(value_or_empty(spec.authentication).enabled))},
       {"CLUSTER_NAME", resource.name},
-      {"WAIT_FOR", std::string(wait_for)},
+      {"WAIT_FOR", wait_for},
       {"ZK_URL", value_or_empty(spec.zookeeper_uri)},
   };
 }
@@ -71,7 +72,7 @@ TextMap properties(const PravegaSpec& pravega) {
   for (const std::string_view key : kSteering) {
     if (const auto option = out.find(key); option != out.end()) out.erase(option);
   }
-  out.set("logback.configurationFile", std::string(kLoggingPath) + "/" + std::string(kLoggingFile));
+  out.set("logback.configurationFile", concat({kLoggingPath, "/", kLoggingFile}));
   return out;
 }
 
@@ -97,17 +98,16 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
   }
   set_timing(kLiveness, user.liveness_probe, workload.liveness);
   workload.startup = startup(workload.liveness);
-  workload.readiness.command = shell("[ \"$(" + ask_health(server, "", "readiness") + ")\" = true ]");
+  workload.readiness.command = shell(concat({"[ \"$(", ask_health(server, "", "readiness"), ")\" = true ]"}));
   set_timing(kReadiness, user.readiness_probe, workload.readiness);
 }
 
 }  // namespace hardened
 
 PravegaModel harden_pravega(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
-  ConfigModel logging = hardened::logging_config(resource, platform);
-  ControllerModel controller = hardened::harden_controller(resource, links, logging, platform);
-  SegmentStoreModel segment_store = hardened::harden_segment_store(resource, links, logging, platform);
-  return {std::move(logging), hardened::inline_secrets(resource, platform), std::move(controller), std::move(segment_store)};
+  const ConfigModel logging = hardened::logging_config(resource, platform);
+  return {logging, hardened::inline_secrets(resource, platform), hardened::harden_controller(resource, links, logging, platform),
+          hardened::harden_segment_store(resource, links, logging, platform)};
 }
 
 }  // namespace pvg

@@ -220,16 +220,16 @@ void take_secret_variables(const PravegaResource& resource, TextMap& variables, 
 }
 
 std::optional<ConfigModel> inline_secrets(const PravegaResource& resource, const Platform& platform) {
-  ConfigModel model{names::inline_secrets(resource.name), instance_labels(App::pravega, "", resource.name, platform), {}};
+  TextMap data;
   const PravegaSpec& pravega = value_or_empty(resource.spec.pravega);
   const CustomStorage& custom = value_or_empty(value_or_empty(pravega.longterm_storage).custom);
   for (const std::optional<TextMap>* map : {&pravega.options, &custom.options, &custom.env}) {
     for (const auto& [key, value] : value_or_empty(*map)) {
-      if (is_inline_secret(key, value)) model.data.set(key, value);
+      if (is_inline_secret(key, value)) data.set(key, value);
     }
   }
-  if (model.data.empty()) return std::nullopt;
-  return model;
+  if (data.empty()) return std::nullopt;
+  return ConfigModel{names::inline_secrets(resource.name), instance_labels(App::pravega, "", resource.name, platform), std::move(data)};
 }
 
 }  // namespace pvg::hardened

@@ -38,9 +38,9 @@ ComponentLabels zookeeper_labels(const ZookeeperResource& resource, const Platfo
   const TextMap target = {{"app", resource.name}, {"kind", "ZookeeperMember"}};
   TextMap user = value_or_empty(value_or_empty(resource.spec.pod).labels);
   for (const auto& [key, value] : value_or_empty(resource.spec.labels)) user.emplace(key, value);
+  user.emplace("release", resource.name);
   ComponentLabels labels = hardened::labels(App::zookeeper, kZookeeperComponent, resource.name, selector, target, user, platform);
   labels.object.emplace("release", resource.name);
-  labels.pod.emplace("release", resource.name);
   for (const auto& [key, value] : value_or_empty(resource.spec.labels)) labels.object.emplace(key, value);
   return labels;
 }

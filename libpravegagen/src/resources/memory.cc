@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/jvm_options.h"
+#include "text/trim.h"
 #include "value/quantity.h"
 
 namespace pvg::memory {
@@ -78,10 +79,11 @@ Plan plan(const Shape& shape, JvmSizes given, std::optional<std::int64_t> limit)
 
 Value resources(const Value& user, const Plan& plan, std::string_view cpu_request, std::string_view cpu_limit) {
   const std::string limit = Quantity::of_bytes(plan.limit).text();
-  Value out = user;
-  if (out.empty()) {
-    out = Value::map({{"limits", Value::map({{"cpu", cpu_limit}})}, {"requests", Value::map({{"cpu", cpu_request}})}});
+  if (user.empty()) {
+    return Value::map({{"limits", Value::map({{"cpu", cpu_limit}, {"memory", limit}})},
+                       {"requests", Value::map({{"cpu", cpu_request}, {"memory", limit}})}});
   }
+  Value out = user;
   for (const std::string_view part : {std::string_view("limits"), std::string_view("requests")}) {
     if (out.find(part) == nullptr) out.set(part, Value(Value::Map()));
     Value* amounts = out.find(part);
@@ -101,13 +103,15 @@ Value resources(const Value& user, const Plan& plan, std::string_view cpu_reques
 
 TextList with_sizes(const TextList& options, const Plan& plan, const Shape& shape) {
   const JvmSizes given = sizes_in(options);
-  TextList out = options;
+  TextList out;
+  out.reserve(options.size() + 4);
+  out = options;
   // The last one counts, but JAVA_OPTS is sorted.
   const auto last = std::find_if(out.rbegin(), out.rend(), sets_heap);
   if (last != out.rend()) out.erase(std::remove_if(out.begin(), std::prev(last.base()), sets_heap), std::prev(last.base()));
   if (plan.heap < shape.initial_heap && !has_option(out, "-Xms")) out.push_back("-Xms" + jvm_size_text(plan.heap));
   if (!given.heap) out.push_back(std::string(kHeap) + jvm_size_text(plan.heap));
-  if (!given.direct) out.push_back(std::string(kDirect) + jvm_size_text(plan.direct));
+  if (!given.direct) out.push_back(concat({kDirect, jvm_size_text(plan.direct)}));
   if (!has_option(out, "-XX:+ExitOnOutOfMemoryError") && !has_option(out, "-XX:-ExitOnOutOfMemoryError") &&
       !has_option(out, "-XX:+CrashOnOutOfMemoryError")) {
     out.emplace_back(kExitWhenOutOfMemory);
@@ -122,7 +126,7 @@ TextList bookie_options(const TextList& options, const Plan& plan) {
     if (!has_option(out, "-Xms")) out.push_back("-Xms" + jvm_size_text(plan.heap));
     out.push_back(std::string(kHeap) + jvm_size_text(plan.heap));
   }
-  if (!given.direct) out.push_back(std::string(kDirect) + jvm_size_text(plan.direct));
+  if (!given.direct) out.push_back(concat({kDirect, jvm_size_text(plan.direct)}));
   return out;
 }
 

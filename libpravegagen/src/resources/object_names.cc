@@ -6,14 +6,7 @@ namespace pvg::names {
 
 namespace {
 
-std::string joined(std::string_view cluster, std::string_view suffix) {
-  std::string out;
-  out.reserve(cluster.size() + 1 + suffix.size());
-  out += cluster;
-  out += '-';
-  out += suffix;
-  return out;
-}
+std::string joined(std::string_view cluster, std::string_view suffix) { return concat({cluster, "-", suffix}); }
 
 }  // namespace
 

@@ -24,11 +24,11 @@ class Reporter {
  public:
   Reporter(Mode mode, Diagnostics& diagnostics) : mode_(mode), diagnostics_(diagnostics) {}
 
-  void warning(Code code, const Document& document, FieldPath path, std::string message, std::string hint) {
+  [[gnu::cold]] void warning(Code code, const Document& document, FieldPath path, std::string message, std::string hint) {
     add(Severity::warning, code, document, std::move(path), std::move(message), std::move(hint));
   }
   // An error where the stack cannot work, which operator mode says as a warning.
-  void harm(Code code, const Document& document, FieldPath path, std::string message, std::string hint) {
+  [[gnu::cold]] void harm(Code code, const Document& document, FieldPath path, std::string message, std::string hint) {
     add(mode_ == Mode::operators ? Severity::warning : Severity::error, code, document, std::move(path), std::move(message),
         std::move(hint));
   }
@@ -134,6 +134,7 @@ std::vector<std::string> hosts_of(const std::optional<std::string>& uri) {
 // The bookies register in their ensemble, and the segment stores look in theirs.
 void check_same_ensemble(const PravegaResource& pravega, const ZookeeperResource* zookeeper, const BookkeeperResource& bookkeeper,
                          const ZookeeperResource* other, Reporter& reporter) {
+  if (zookeeper != nullptr && zookeeper == other) return;
   const std::vector<std::string> ours = hosts_of(pravega.spec.zookeeper_uri);
   const std::vector<std::string> theirs = hosts_of(bookkeeper.spec.zookeeper_uri);
   if (ours.empty() || theirs.empty()) return;
@@ -141,7 +142,6 @@ void check_same_ensemble(const PravegaResource& pravega, const ZookeeperResource
   const std::string message = "the bookies are registered at " + *bookkeeper.spec.zookeeper_uri + ", and " + pravega.name +
                               " looks for them at " + *pravega.spec.zookeeper_uri;
   if (zookeeper != nullptr && other != nullptr) {
-    if (zookeeper == other) return;
     reporter.harm(Code::different_ensembles, *bookkeeper.document, path, message, "write the same ensemble into both");
   } else if (ours != theirs && pravega.namespace_ == bookkeeper.namespace_) {
     // What is outside the run may be the same ensemble under another name.

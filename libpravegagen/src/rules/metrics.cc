@@ -30,15 +30,16 @@ void metrics_without_reporter(const PravegaResource& resource, DecodeContext& co
   if (pravega_of(resource).metrics) return;
   struct Server {
     std::string_view prefix;
-    bool is_controller;
+    std::string_view counts;
+    std::string_view counted_before;
   };
   const TextMap& options = options_of(resource);
-  for (const Server& server : {Server{"metrics.", false}, Server{"controller.metrics.", true}}) {
-    const std::string prefix(server.prefix);
-    const std::string counts = prefix + "statistics.enable";
-    const std::string counted_before = prefix + "enableStatistics";
-    const Named counting = named(options, counts, counted_before);
+  for (const Server& server :
+       {Server{"metrics.", "metrics.statistics.enable", "metrics.enableStatistics"},
+        Server{"controller.metrics.", "controller.metrics.statistics.enable", "controller.metrics.enableStatistics"}}) {
+    const Named counting = named(options, server.counts, server.counted_before);
     if (!is_true(counting.value)) continue;
+    const std::string prefix(server.prefix);
     const bool has_reporter =
         is_true(option(options, prefix + "prometheus.enable")) || is_true(option(options, prefix + "influxDB.reporter.enable")) ||
         is_true(option(options, prefix + "enableInfluxDBReporter")) || is_true(option(options, prefix + "statsD.reporter.enable")) ||

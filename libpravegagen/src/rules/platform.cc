@@ -19,8 +19,8 @@ namespace pvg {
 namespace {
 
 // About a field of the RenderConfig that is set, so that there is one.
-void report(const RunConfig& config, Severity severity, Code code, FieldPath path, std::string message, std::string hint,
-            Diagnostics& diagnostics) {
+[[gnu::cold]] void report(const RunConfig& config, Severity severity, Code code, FieldPath path, std::string message, std::string hint,
+                          Diagnostics& diagnostics) {
   diagnostics.add(diagnostic_at(*config.document, severity, code, std::move(path), std::move(message), std::move(hint)));
 }
 
@@ -54,9 +54,9 @@ void check_common_texts(const RunConfig& config, Diagnostics& diagnostics) {
     report(config, Severity::error, Code::illegal_label, path, "these annotations are longer than the 256 KiB that the API server takes",
            "keep long texts in a ConfigMap", diagnostics);
   };
-  check(config.spec.common_labels, {"spec", "commonLabels"}, true);
-  check(config.spec.common_annotations, {"spec", "commonAnnotations"}, false);
-  check(value_or_empty(config.spec.monitoring).labels, {"spec", "monitoring", "labels"}, true);
+  if (config.spec.common_labels) check(config.spec.common_labels, {"spec", "commonLabels"}, true);
+  if (config.spec.common_annotations) check(config.spec.common_annotations, {"spec", "commonAnnotations"}, false);
+  if (config.spec.monitoring) check(config.spec.monitoring->labels, {"spec", "monitoring", "labels"}, true);
 }
 
 void check_autoscaler(const RunConfig& config, const std::optional<AutoscalerConfig>& scaler, std::string_view name,
@@ -68,7 +68,8 @@ void check_autoscaler(const RunConfig& config, const std::optional<AutoscalerCon
 }
 
 void check_autoscaling(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
-  const AutoscalingConfig& scaling = value_or_empty(config.spec.autoscaling);
+  if (!config.spec.autoscaling) return;
+  const AutoscalingConfig& scaling = *config.spec.autoscaling;
   check_autoscaler(config, scaling.controller, "controller", diagnostics);
   check_autoscaler(config, scaling.segment_store, "segmentStore", diagnostics);
   const auto ignored = [&](const PravegaResource& resource, const auto& scaler, const auto& replicas, FieldPath path) {

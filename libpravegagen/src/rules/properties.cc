@@ -57,12 +57,12 @@ struct Home {
 };
 
 // A name that sounds like a secret's is treated like one, whatever the catalogue says.
-void report(const Setting& setting, Severity severity, Code code, std::string message, std::string hint, Point point,
-            DecodeContext& context) {
+[[gnu::cold]] void report(const Setting& setting, Severity severity, Code code, std::string message, std::string hint, Point point,
+                          DecodeContext& context) {
   context.report(severity, code, setting.path(), std::move(message), std::move(hint), point, setting.secret || is_secret_key(setting.name));
 }
 
-void warn(const Setting& setting, Code code, std::string message, std::string hint, Point point, DecodeContext& context) {
+[[gnu::cold]] void warn(const Setting& setting, Code code, std::string message, std::string hint, Point point, DecodeContext& context) {
   report(setting, Severity::warning, code, std::move(message), std::move(hint), point, context);
 }
 

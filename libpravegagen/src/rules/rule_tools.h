@@ -42,11 +42,11 @@ struct Rule {
 // Whether segment stores are reached through ports of the nodes, when they are reached from outside.
 [[nodiscard]] bool has_node_ports(const PravegaClusterSpec& spec);
 
-void ignored(DecodeContext& context, FieldPath path, std::string message, std::string hint = {});
+[[gnu::cold]] void ignored(DecodeContext& context, FieldPath path, std::string message, std::string hint = {});
 
 // An error where the outcome cannot work, which operator mode, bound to do what the operators do, says as a warning.
 [[nodiscard]] Severity harm_severity(const DecodeContext& context);
-void harm(DecodeContext& context, Code code, FieldPath path, std::string message, std::string hint = {});
+[[gnu::cold]] void harm(DecodeContext& context, Code code, FieldPath path, std::string message, std::string hint = {});
 
 // The version, or what the mode takes where none is given; of a field `version`.
 [[nodiscard]] std::string_view version_or_default(const std::optional<std::string>& version, const Facts& facts, Mode mode);

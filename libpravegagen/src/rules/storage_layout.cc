@@ -11,8 +11,8 @@ std::string_view default_storage_layout(std::string_view version) {
 
 StorageLayout storage_layout(const PravegaClusterSpec& spec, std::string_view version) {
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
-  const FieldPath options = pravega_options_path() / kStorageLayoutOption;
-  if (const auto value = option(value_or_empty(pravega.options), kStorageLayoutOption)) return {*value, options};
+  FieldPath options = pravega_options_path() / kStorageLayoutOption;
+  if (const auto value = option(value_or_empty(pravega.options), kStorageLayoutOption)) return {*value, std::move(options)};
   const CustomStorage& custom = value_or_empty(value_or_empty(pravega.longterm_storage).custom);
   if (const auto value = option(value_or_empty(custom.options), kStorageLayoutOption)) {
     return {*value,
@@ -25,7 +25,7 @@ StorageLayout storage_layout(const PravegaClusterSpec& spec, std::string_view ve
     if (equals == std::string_view::npos || !text.starts_with("-D") || text.substr(2, equals - 2) != kStorageLayoutOption) continue;
     return {text.substr(equals + 1), pravega_path<&PravegaSpec::segment_store_jvm_options>() / i};
   }
-  return {default_storage_layout(version), options};
+  return {default_storage_layout(version), std::move(options)};
 }
 
 bool has_rolling_storage(const PravegaClusterSpec& spec, std::string_view version) {

@@ -43,15 +43,15 @@ class DecodeContext {
     return std::string_view(source_.text).substr(value.span().begin, value.span().end - value.span().begin);
   }
 
-  void error(Code code, FieldPath path, std::string message, std::string hint = {}, Point point = Point::value) {
+  [[gnu::cold]] void error(Code code, FieldPath path, std::string message, std::string hint = {}, Point point = Point::value) {
     report(Severity::error, code, std::move(path), std::move(message), std::move(hint), point);
   }
-  void warning(Code code, FieldPath path, std::string message, std::string hint = {}, Point point = Point::value) {
+  [[gnu::cold]] void warning(Code code, FieldPath path, std::string message, std::string hint = {}, Point point = Point::value) {
     report(Severity::warning, code, std::move(path), std::move(message), std::move(hint), point);
   }
   // `secret`: the value there is one, so an excerpt of the source must mask it.
-  void report(Severity severity, Code code, FieldPath path, std::string message, std::string hint = {}, Point point = Point::value,
-              bool secret = false) {
+  [[gnu::cold]] void report(Severity severity, Code code, FieldPath path, std::string message, std::string hint = {},
+                            Point point = Point::value, bool secret = false) {
     const Found found = locate(document_.root, path, point);
     sink_.add({code,
                severity,

@@ -1,7 +1,7 @@
 // normalise_pass_through: a pass-through value as a typed client writes it.
 #include "schema/pass_through.h"
 
-#include <array>
+#include <bitset>
 #include <cstddef>
 #include <optional>
 #include <span>
@@ -49,6 +49,36 @@ Value at(Value value, Span span) {
   return value;
 }
 
+// Whether what was made of a value is that value itself.
+bool is_kept(const Value& made, const Value& value) {
+  if (made.kind() != value.kind()) return false;
+  if (made.is_list()) return made.items().begin() == value.items().begin();
+  return made.is_map() ? made.members().begin() == value.members().begin() : made == value;
+}
+
+const Value& value_of(const Value& item) { return item; }
+const Value& value_of(const Member& member) { return member.value; }
+Value with_value(const Value&, Value value) { return value; }
+Member with_value(const Member& member, Value value) { return {member.key, member.key_span, std::move(value)}; }
+
+// A list or mapping of what the function makes of each entry, which nullopt leaves out. Most are as they should be, and stay shared.
+template <typename Entry, typename Function>
+Value rewritten(const SharedList<Entry>& entries, Span span, Function rewrite) {
+  SharedList<Entry> out;
+  bool is_same = true;
+  for (const Entry& entry : entries) {
+    std::optional<Value> made = rewrite(entry);
+    if (is_same && made && is_kept(*made, value_of(entry))) continue;
+    if (std::exchange(is_same, false)) {
+      out.reserve(entries.size());
+      for (const Entry& kept : std::span(entries.begin(), &entry)) out.emplace_back(kept);
+    }
+    if (made) out.push_back(with_value(entry, std::move(*made)));
+  }
+  if (is_same) out = entries;
+  return at(Value(std::move(out)), span);
+}
+
 // Reads a value into the Go types of one API version and writes them again (encoding/json with k8s.io/api).
 class RoundTrip {
  public:
@@ -57,21 +87,18 @@ class RoundTrip {
   [[nodiscard]] Value object(const Value& value, KubernetesType type) const {
     if (!value.is_map()) return value;
     const std::span<const KubernetesField> fields = fields_of(type);
-    std::array<const Member*, kMostKubernetesFields> given{};
-    for (const Member& member : value.members()) {
+    std::bitset<kMostKubernetesFields> given;
+    Value out = rewritten(value.members(), value.span(), [&](const Member& member) -> std::optional<Value> {
       const KubernetesField* field = find_field(type, member.key);
-      if (field != nullptr && !member.value.is_null()) given[static_cast<std::size_t>(field - fields.data())] = &member;
-    }
-    Value::Map members;
-    members.reserve(value.members().size());
+      if (field == nullptr || !field->known_in(minor_) || member.value.is_null()) return std::nullopt;
+      given.set(static_cast<std::size_t>(field - fields.data()));
+      return present(member.value, *field);
+    });
     for (std::size_t i = 0; i < fields.size(); ++i) {
-      if (!fields[i].known_in(minor_)) continue;
-      auto made = given[i] != nullptr ? present(given[i]->value, fields[i]) : absent(fields[i]);
-      if (!made) continue;
-      const Span key_span = given[i] != nullptr ? given[i]->key_span : Span{};
-      members.make_back([&] { return Member{std::string(fields[i].name()), key_span, std::move(*made)}; });
+      if (given[i] || !fields[i].known_in(minor_)) continue;
+      if (auto made = absent(fields[i])) out.set(fields[i].name(), std::move(*made));
     }
-    return at(Value(std::move(members)), value.span());
+    return out;
   }
 
  private:
@@ -129,22 +156,16 @@ class RoundTrip {
 
   [[nodiscard]] Value list(const Value& value, const KubernetesField& field) const {
     if (!value.is_list()) return value;
-    Value::List items;
-    items.reserve(value.items().size());
-    for (const Value& item : value.items()) items.push_back(one(item, field));
-    return at(Value(std::move(items)), value.span());
+    return rewritten(value.items(), value.span(), [&](const Value& item) { return one(item, field); });
   }
 
   [[nodiscard]] Value map(const Value& value, const KubernetesField& field) const {
     if (!value.is_map()) return value;
-    Value::Map members;
-    members.reserve(value.members().size());
-    for (const Member& member : value.members()) {
+    return rewritten(value.members(), value.span(), [&](const Member& member) {
       Value made = one(member.value, field);
       if (made.is_null()) made = at(Value(field.kind == FieldKind::quantity ? "0" : ""), member.value.span());
-      members.make_back([&] { return Member{member.key, member.key_span, std::move(made)}; });
-    }
-    return at(Value(std::move(members)), value.span());
+      return made;
+    });
   }
 
   int minor_;
@@ -158,34 +179,25 @@ class Tidy {
 
   [[nodiscard]] Value object(const Value& value, KubernetesType type) const {
     if (!value.is_map()) return value;
-    Value::Map members;
-    members.reserve(value.members().size());
-    for (const Member& member : value.members()) {
+    return rewritten(value.members(), value.span(), [&](const Member& member) -> std::optional<Value> {
       const KubernetesField* field = find_field(type, member.key);
       const bool known = field != nullptr && field->known_in(kNewestMinor);
       const bool directive = patch_ && member.key == kPatchDirective;
-      if ((!known && !directive && prune_) || (member.value.is_null() && !patch_)) continue;
-      members.push_back({member.key, member.key_span, known ? any(member.value, *field) : member.value});
-    }
-    return at(Value(std::move(members)), value.span());
+      if ((!known && !directive && prune_) || (member.value.is_null() && !patch_)) return std::nullopt;
+      return known ? any(member.value, *field) : member.value;
+    });
   }
 
  private:
   [[nodiscard]] Value any(const Value& value, const KubernetesField& field) const {
     if (field.shape == Shape::list && value.is_list()) {
-      Value::List items;
-      items.reserve(value.items().size());
-      for (const Value& item : value.items()) items.push_back(one(item, field));
-      return at(Value(std::move(items)), value.span());
+      return rewritten(value.items(), value.span(), [&](const Value& item) { return one(item, field); });
     }
     if (field.shape == Shape::map && value.is_map()) {
-      Value::Map members;
-      members.reserve(value.members().size());
-      for (const Member& member : value.members()) {
-        if (member.value.is_null() && !patch_) continue;
-        members.push_back({member.key, member.key_span, one(member.value, field)});
-      }
-      return at(Value(std::move(members)), value.span());
+      return rewritten(value.members(), value.span(), [&](const Member& member) -> std::optional<Value> {
+        if (member.value.is_null() && !patch_) return std::nullopt;
+        return one(member.value, field);
+      });
     }
     return one(value, field);
   }
@@ -203,10 +215,7 @@ class Tidy {
 template <typename Walk>
 Value walk(const Value& value, const PassThroughType& type, const Walk& walk_objects) {
   if (!type.list || !value.is_list()) return walk_objects.object(value, type.type);
-  Value::List items;
-  items.reserve(value.items().size());
-  for (const Value& item : value.items()) items.push_back(walk_objects.object(item, type.type));
-  return at(Value(std::move(items)), value.span());
+  return rewritten(value.items(), value.span(), [&](const Value& item) { return walk_objects.object(item, type.type); });
 }
 
 }  // namespace

@@ -101,7 +101,7 @@ class PassThroughChecker {
   void unknown_field(KubernetesType type, const KubernetesField* field, const Path& path, std::string_view name);
   [[nodiscard]] std::string unknown_text(const KubernetesField* field) const;
 
-  void error(Code code, const Path& path, std::string message, std::string hint = {}) {
+  [[gnu::cold]] void error(Code code, const Path& path, std::string message, std::string hint = {}) {
     ok_ = false;
     context_.report(Severity::error, code, path.own(), std::move(message), std::move(hint), Point::value, secret_);
   }

@@ -18,7 +18,7 @@ struct Scope {
 
 // Reports by context.unknown_fields(), with the best hint there is: a known mistake, the same name elsewhere, a near
 // name.
-void report_unknown_field(std::string_view name, const Scope& scope, DecodeContext& context);
+[[gnu::cold]] void report_unknown_field(std::string_view name, const Scope& scope, DecodeContext& context);
 
 // The hint alone.
 [[nodiscard]] std::string unknown_field_hint(std::string_view name, const Scope& scope);

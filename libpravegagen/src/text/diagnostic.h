@@ -63,7 +63,8 @@ struct Diagnostic {
 
 class Diagnostics {
  public:
-  void add(Diagnostic diagnostic);
+  // Cold, like all that reports: the code that makes messages is then small, and out of the way of a run that has none.
+  [[gnu::cold]] void add(Diagnostic diagnostic);
 
   [[nodiscard]] bool has_errors() const { return errors_ > 0; }
   [[nodiscard]] std::size_t error_count() const { return errors_; }

@@ -51,11 +51,22 @@ std::size_t find_bad_utf8(std::string_view text) {
   return std::string_view::npos;
 }
 
+std::size_t skip_plain_lines(std::string_view text, std::size_t offset) {
+  constexpr std::size_t kAtOnce = 16;  // compilers make a few vector instructions of so many
+  const auto is_other = [](char c) { return static_cast<std::uint8_t>((static_cast<std::uint8_t>(c - ' ') > '~' - ' ') != (c == '\n')); };
+  for (; offset + kAtOnce <= text.size(); offset += kAtOnce) {
+    std::uint8_t others = 0;
+    for (std::size_t i = 0; i < kAtOnce; ++i) others |= is_other(text[offset + i]);
+    if (others != 0) break;
+  }
+  while (offset < text.size() && is_other(text[offset]) == 0) ++offset;
+  return offset;
+}
+
 std::size_t find_forbidden_in_yaml(std::string_view text) {
-  for (std::size_t at = 0; at < text.size(); ++at) {
+  for (std::size_t at = skip_plain_lines(text, 0); at < text.size(); at = skip_plain_lines(text, at + 1)) {
     const std::uint8_t byte = byte_at(text, at);
-    if (byte >= 0x20U && byte < 0x7FU) continue;
-    if (byte == '\n' || byte == '\t' || byte == '\r') continue;
+    if (byte == '\t' || byte == '\r') continue;
     if (byte < 0x80U) return at;
     if (byte == 0xC2U && byte_at(text, at + 1) < 0xA0U && byte_at(text, at + 1) != 0x85U) return at;
     if (byte == 0xEFU && byte_at(text, at + 1) == 0xBFU && byte_at(text, at + 2) >= 0xBEU) return at;

@@ -21,6 +21,9 @@ inline constexpr std::string_view kReplacementCharacter = "\xEF\xBF\xBD";  // U+
 
 [[nodiscard]] bool is_ascii(std::string_view text);
 
+// From the offset on: where a byte comes that is neither printable ASCII nor a line feed; or the end.
+[[nodiscard]] std::size_t skip_plain_lines(std::string_view text, std::size_t offset);
+
 // The offset of the first character that YAML does not allow in its text (NUL, control characters, U+FFFE, U+FFFF), or
 // npos. The text must be UTF-8.
 [[nodiscard]] std::size_t find_forbidden_in_yaml(std::string_view text);

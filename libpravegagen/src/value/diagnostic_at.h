@@ -9,7 +9,7 @@
 namespace pvg {
 
 // The place is that of the path's deepest part that is there.
-[[nodiscard]] Diagnostic diagnostic_at(const Document& document, Severity severity, Code code, FieldPath path, std::string message,
-                                       std::string hint = {});
+[[nodiscard, gnu::cold]] Diagnostic diagnostic_at(const Document& document, Severity severity, Code code, FieldPath path,
+                                                  std::string message, std::string hint = {});
 
 }  // namespace pvg

@@ -77,6 +77,7 @@ bool DocumentBuilder::open(bool is_map, Span span) {
 
 bool DocumentBuilder::scalar(Scalar&& scalar, Span span, bool merge_key) {
   if (!awaits_key()) return value(to_value(std::move(scalar)), span);
+  if (auto* text = std::get_if<std::string>(&scalar); text != nullptr && !merge_key) return key(std::move(*text), span);
   if (!count_node(span)) return false;
   put_scalar_key(std::move(scalar), span, merge_key);
   return true;
@@ -85,7 +86,8 @@ bool DocumentBuilder::scalar(Scalar&& scalar, Span span, bool merge_key) {
 bool DocumentBuilder::key(std::string&& key, Span span) {
   if (!count_node(span)) return false;
   frames_.back().slot = Slot::value;
-  members_.push_back({std::move(key), span, Value()});
+  frames_.back().last_end = span.end;
+  members_.emplace_back(std::move(key), span, Value());
   return true;
 }
 

@@ -75,17 +75,17 @@ class DocumentBuilder {
   [[nodiscard]] bool open(bool is_map, Span span);
   [[nodiscard]] bool count_node(Span span);
   [[nodiscard]] bool count_in_source(Span span);
-  bool refuse(Code code, Span span, std::string message, std::string hint);
+  [[gnu::cold]] bool refuse(Code code, Span span, std::string message, std::string hint);
   void put_scalar_key(Scalar&& scalar, Span span, bool merge_key);
-  void refuse_not_finite(Span span);
+  [[gnu::cold]] void refuse_not_finite(Span span);
   void put(Value&& value, bool from_alias);
   void check_merge(const Value& value, bool from_alias);
-  void bad_key(Span span, std::string_view what);
+  [[gnu::cold]] void bad_key(Span span, std::string_view what);
   [[nodiscard]] Value close_map(Frame& frame);
   [[nodiscard]] Value::Map merged(const Frame& frame, Value::Map own);
   void drop_duplicates(Frame& frame);
   [[nodiscard]] std::vector<std::size_t> find_duplicates(std::size_t first);
-  void report_duplicate(const Member& first, const Member& second);
+  [[gnu::cold]] void report_duplicate(const Member& first, const Member& second);
   void report_replaced(const Member& own, const Member& merge);
   [[nodiscard]] FieldPath path_here() const;
 

@@ -40,7 +40,7 @@ void add_text(TextAppender& out, std::string_view text) {
       ++i;
       continue;
     }
-    const std::size_t length = utf8_length_at(text, i);
+    const std::size_t length = c < 0x80 ? 1 : utf8_length_at(text, i);
     if (length > 1) {
       i += length;
       continue;

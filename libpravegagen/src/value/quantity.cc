@@ -171,29 +171,30 @@ Quantity::Quantity(bool negative, std::string_view digits, std::int64_t exponent
   if (first == std::string::npos) return;
   const std::size_t last = digits.find_last_not_of('0');
   exponent_ = exponent + static_cast<std::int64_t>(digits.size() - last - 1);
-  digits_ = digits.substr(first, last - first + 1);
+  digits_.append(digits.substr(first, last - first + 1));
   negative_ = negative;
 }
 
 // What nearly all amounts are: 1 to 999 alone or with m, Mi or Gi. That is their canonical text, and 64 bits hold them.
-std::optional<Quantity> Quantity::parse_usual(std::string_view text) {
+bool Quantity::read_usual(std::string_view text) {
   std::uint64_t number = 0;
   std::size_t length = 0;
   for (; length < text.size() && is_digit(text[length]); ++length) number = 10 * number + static_cast<unsigned>(text[length] - '0');
   const std::string_view suffix = text.substr(length);
   const bool binary = suffix == "Mi" || suffix == "Gi";
-  if (length == 0 || length > 3 || text[0] == '0' || !(binary || suffix.empty() || suffix == "m")) return std::nullopt;
+  if (length == 0 || length > 3 || text[0] == '0' || !(binary || suffix.empty() || suffix == "m")) return false;
   if (binary) number <<= suffix == "Mi" ? 20U : 30U;
+  for (exponent_ = suffix == "m" ? -3 : 0; number % 10 == 0; number /= 10) ++exponent_;
   char digits[20];
-  const std::string_view amount(digits, std::to_chars(digits, std::end(digits), number).ptr);
-  Quantity quantity(false, amount, suffix == "m" ? -3 : 0, binary ? Form::binary_si : Form::decimal_si);
-  quantity.written_ = text;
-  return quantity;
+  digits_.append(digits, static_cast<std::size_t>(std::to_chars(digits, std::end(digits), number).ptr - digits));
+  form_ = binary ? Form::binary_si : Form::decimal_si;
+  written_.append(text);
+  return true;
 }
 
 std::optional<Quantity> Quantity::parse(std::string_view text) {
-  std::optional<Quantity> quantity = parse_usual(text);
-  if (!quantity && !text.empty()) quantity = parse_any(text);
+  std::optional<Quantity> quantity(std::in_place);
+  if (!quantity->read_usual(text)) quantity = text.empty() ? std::nullopt : parse_any(text);
   return quantity;
 }
 
@@ -223,8 +224,8 @@ std::optional<Quantity> Quantity::parse_any(std::string_view text) {
 }
 
 Quantity Quantity::of_bytes(std::int64_t bytes) {
-  const std::string text = std::to_string(bytes);
-  return {bytes < 0, bytes < 0 ? text.substr(1) : text, 0, Form::binary_si};
+  char text[20];
+  return {bytes < 0, {text + (bytes < 0 ? 1 : 0), std::to_chars(text, std::end(text), bytes).ptr}, 0, Form::binary_si};
 }
 
 std::string Quantity::text() const {
@@ -237,6 +238,10 @@ std::string Quantity::text() const {
 }
 
 std::string Quantity::binary_text() const {
+  // As most sizes are.
+  if (const std::int64_t bytes = value(); bytes > 0 && bytes < 1024 * kGibi && bytes % kMebi == 0) {
+    return bytes % kGibi == 0 ? std::to_string(bytes / kGibi) + "Gi" : std::to_string(bytes / kMebi) + "Mi";
+  }
   std::string digits = digits_down_to(0);
   std::string_view suffix;
   for (const Suffix& larger : kBinarySuffixes) {

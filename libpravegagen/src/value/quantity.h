@@ -45,7 +45,7 @@ class Quantity {
  private:
   Quantity(bool negative, std::string_view digits, std::int64_t exponent, Form form);
 
-  [[nodiscard]] static std::optional<Quantity> parse_usual(std::string_view text);
+  [[nodiscard]] bool read_usual(std::string_view text);
   [[nodiscard]] static std::optional<Quantity> parse_any(std::string_view text);
   void round_up_to_nano();
   void cap_at_int64();

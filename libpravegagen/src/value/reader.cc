@@ -36,7 +36,7 @@ class SourceReader {
   bool read_chunk(std::size_t begin, std::size_t end);
   void read_as_yaml_or_blame_json(std::size_t begin, const JsonProblem& problem);
   void keep_document();
-  void report(Code code, std::size_t begin, std::size_t end, std::string message, std::string hint);
+  [[gnu::cold]] void report(Code code, std::size_t begin, std::size_t end, std::string message, std::string hint);
   [[nodiscard]] Diagnostic syntax_error(const JsonProblem& problem) const;
 
   std::string_view text_;

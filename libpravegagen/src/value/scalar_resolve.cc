@@ -185,7 +185,9 @@ Scalar resolve_number(std::string_view text) {
   return std::string(text);
 }
 
-bool may_be_a_word(char c) { return std::string_view("yYnNtTfFoO~").find(c) != std::string_view::npos; }
+bool may_be_a_word(char c) {
+  return c == '~' || lower(c) == 'y' || lower(c) == 'n' || lower(c) == 't' || lower(c) == 'f' || lower(c) == 'o';
+}
 
 std::optional<std::uint32_t> base64_digit(char c) {
   if (c >= 'A' && c <= 'Z') return static_cast<std::uint32_t>(c - 'A');
@@ -315,7 +317,7 @@ Scalar resolve_plain(std::string_view text) {
     if (const Word word = word_of(text); word != Word::none) return word_value(word);
     if (number) return resolve_number(text);
   }
-  return std::string(text);
+  return Scalar(std::in_place_type<std::string>, text);
 }
 
 std::optional<Scalar> resolve_tagged(std::string_view tag, std::string_view text) {

@@ -78,14 +78,16 @@ class SharedList {
     const std::size_t count = size();
     if (block_ == nullptr) block_ = allocate(kFewest);
     if (count == block_->capacity || is_shared()) {
-      T item = make();
-      own(std::max(kFewest, 2 * count));
-      append(std::move(item));
+      grow_by(make());
     } else {
       ::new (items(block_) + count) T(make());
       ++block_->size;
     }
     return items(block_)[count];
+  }
+  // With an item of a list that is about to end.
+  void take_back(SharedList& from, std::size_t i) {
+    make_back([&] { return from.is_shared() ? T(items(from.block_)[i]) : T(std::move(items(from.block_)[i])); });
   }
   T* erase(const T* from, const T* to) {
     const std::size_t first = static_cast<std::size_t>(from - std::as_const(*this).begin());
@@ -154,6 +156,10 @@ class SharedList {
       for (std::size_t i = 0; i < block_->size; ++i) other.append(std::move(items(block_)[i]));
     }
     std::swap(block_, other.block_);
+  }
+  [[gnu::noinline]] void grow_by(T&& item) {
+    own(std::max(kFewest, 2 * size()));
+    append(std::move(item));
   }
   // There is room.
   template <typename From>

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "text/ascii.h"
+#include "text/utf8.h"
 #include "value/scalar_resolve.h"
 
 namespace pvg {
@@ -28,8 +29,7 @@ class SimpleReader {
   explicit SimpleReader(std::string_view text) : text_(text) {}
 
   std::optional<std::vector<YamlPiece>> read() {
-    const auto is_plain = [](char c) { return (c >= ' ' && c <= '~') || c == '\n'; };
-    if (text_.size() > kLongestText || !std::all_of(text_.begin(), text_.end(), is_plain)) return std::nullopt;
+    if (text_.size() > kLongestText || skip_plain_lines(text_, 0) < text_.size()) return std::nullopt;
     pieces_.reserve(text_.size() / kUsualPiece);
     while (line_begin_ < text_.size()) {
       line_end_ = std::min(text_.find('\n', line_begin_), text_.size());

@@ -18,8 +18,9 @@ class TextAppender {
 
   // Room for that many bytes; the calls below need it.
   void need(std::size_t bytes) {
-    if (static_cast<std::size_t>(end_ - at_) < bytes + kSlack) grow(bytes);
+    if (!has(bytes)) grow(bytes);
   }
+  [[nodiscard]] bool has(std::size_t bytes) const { return static_cast<std::size_t>(end_ - at_) >= bytes + kSlack; }
   void put(char c) { *at_++ = c; }
   void put(std::string_view text) {
     // An empty view may hold no address, which memcpy does not take.
@@ -30,11 +31,7 @@ class TextAppender {
   void blanks(std::size_t count) { at_ = blanks(at_, count); }
   [[nodiscard]] static char* blanks(char* at, std::size_t count) {
     // A fixed size is a few stores; what is too much is written over.
-    if (count <= kSlack) {
-      std::memset(at, ' ', kSlack);
-    } else {
-      std::memset(at, ' ', count);
-    }
+    for (std::size_t i = 0; i < count; i += kSlack) std::memset(at + i, ' ', kSlack);
     return at + count;
   }
 
@@ -49,7 +46,7 @@ class TextAppender {
   }
 
   // Leaves the string with what was written. It may then be changed by others before more is appended.
-  void finish() {
+  [[gnu::noinline]] void finish() {
     if (at_ == nullptr) return;
     out_.resize(size());
     at_ = nullptr;

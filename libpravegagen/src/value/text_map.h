@@ -66,20 +66,16 @@ class TextMap {
   [[nodiscard]] const std::string& at(std::string_view key) const { return find(key)->second; }
   const_iterator erase(const_iterator at) { return entries_.erase(at); }
   // Adds what is not there yet.
-  void merge(const TextMap& other) {
-    const auto before = [](const value_type& a, const value_type& b) { return a.first < b.first; };
+  void merge(TextMap other) {
     if (empty()) entries_ = other.entries_;
-    if (begin() == other.begin() || std::includes(begin(), end(), other.begin(), other.end(), before)) return;
+    if (other.empty() || begin() == other.begin()) return;
     SharedList<value_type> both;
     both.reserve(size() + other.size());
-    const_iterator next = other.begin();
-    for (const value_type& own : *this) {
-      for (; next != other.end() && next->first <= own.first; ++next) {
-        if (next->first != own.first) both.emplace_back(*next);
-      }
-      both.emplace_back(own);
+    for (std::size_t own = 0, next = 0; own < size() || next < other.size();) {
+      const int order = own == size() ? 1 : next == other.size() ? -1 : begin()[own].first.compare(other.begin()[next].first);
+      both.take_back(order <= 0 ? entries_ : other.entries_, order <= 0 ? own++ : next);
+      if (order >= 0) ++next;
     }
-    for (; next != other.end(); ++next) both.emplace_back(*next);
     entries_ = std::move(both);
   }
 

@@ -48,6 +48,7 @@ Value::Value(Value&& other) noexcept : span_(other.span_), kind_(std::exchange(o
 
 Value& Value::operator=(Value&& other) noexcept {
   if (this == &other) return *this;
+  if (kind_ < Kind::string) return *std::construct_at(this, std::move(other));
   const Value former(std::move(*this));  // the other one may be a part of it
   return *std::construct_at(this, std::move(other));
 }

@@ -105,7 +105,7 @@ class Value {
     if (kind_ != kind) wrong_kind();
     return held;
   }
-  [[noreturn]] static void wrong_kind();
+  [[noreturn, gnu::cold]] static void wrong_kind();
   void destroy() noexcept;
 
   // No std::variant: most values that end are null or have been moved from, and that costs one comparison here.

@@ -4,7 +4,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
 
 #include "text/ascii.h"
 #include "text/trim.h"
@@ -71,8 +70,6 @@ bool all_printable(std::string_view text) {
   }
   return true;
 }
-
-constexpr std::size_t kLongestKeyword = 5;
 
 // Null, boolean, merge key and default value, in every spelling that some reader takes.
 bool is_keyword(std::string_view text) {
@@ -142,7 +139,7 @@ bool ends_early(std::string_view text) {
 }
 
 // Whether what begins like this text is no string, if it is a scalar at all.
-[[gnu::noinline]] bool resolves_to_other(std::string_view text) {
+bool resolves_to_other(std::string_view text) {
   switch (kStarts[static_cast<unsigned char>(text.front())]) {
     case Start::safe: return false;
     case Start::indicator: return true;
@@ -150,15 +147,6 @@ bool ends_early(std::string_view text) {
     case Start::word: return is_keyword(text);
   }
   return true;
-}
-
-// High bits that are set when one of eight bytes has a class, and for some marks that have none: what is below '-', is
-// ':' or is not below DEL. Carries and borrows reach other bytes only from one of those.
-std::uint64_t marks(std::uint64_t bytes) {
-  const std::uint64_t below = bytes - kOnes * '-';
-  const std::uint64_t colon = (bytes ^ (kOnes * ':')) - kOnes;
-  const std::uint64_t above = bytes + kOnes;  // but for 0xFF, which the others find
-  return (below | colon | above) & kHighBits;
 }
 
 void put_hex(TextAppender& out, char mark, std::uint32_t value, int digits) {
@@ -184,50 +172,17 @@ void put_escape(TextAppender& out, std::uint32_t c) {
   }
 }
 
-bool copy_if_unmarked(char* to, std::string_view text) {
-  const std::size_t size = text.size();
-  const char* const from = text.data();
-  if (size < 4) {
-    std::uint8_t classes = 0;
-    for (std::size_t i = 0; i < size; ++i) {
-      to[i] = from[i];
-      classes |= kClasses[static_cast<unsigned char>(from[i])];
-    }
-    return classes == 0;
-  }
-  if (size < 8) {
-    const auto low = word_at<std::uint32_t>(from);
-    const auto high = word_at<std::uint32_t>(from + size - 4);
-    std::memcpy(to, &low, sizeof low);
-    std::memcpy(to + size - 4, &high, sizeof high);
-    return marks(low | (std::uint64_t{high} << 32U)) == 0;
-  }
-  for (std::size_t i = 0; i + 8 < size; i += 8) {
-    const auto bytes = word_at<std::uint64_t>(from + i);
-    std::memcpy(to + i, &bytes, sizeof bytes);
-    if (marks(bytes) != 0) return false;
-  }
-  const auto bytes = word_at<std::uint64_t>(from + size - 8);
-  std::memcpy(to + size - 8, &bytes, sizeof bytes);
-  return marks(bytes) == 0;
-}
-
 }  // namespace
 
 bool needs_quotes(std::string_view text) {
   // Most texts that need them are told by their beginning or by a line break, without a look at each byte.
-  if (text.empty() || resolves_to_other(text) || text.find('\n') != std::string_view::npos) return true;
+  constexpr std::size_t kLong = 24;
+  if (text.empty() || resolves_to_other(text) || (text.size() > kLong && text.find('\n') != std::string_view::npos)) return true;
   const std::uint8_t classes = classes_of(text);
   if (classes == 0) return false;
-  if ((classes & (kTab | kControl)) != 0) return true;
+  if ((classes & (kTab | kBreak | kControl)) != 0) return true;
   if ((classes & kHigh) != 0 && !all_printable(text)) return true;
   return (classes & kBlankOrColon) != 0 && ends_early(text);
-}
-
-bool copy_if_plain(char* to, std::string_view text) {
-  if (text.empty() || !copy_if_unmarked(to, text)) return false;
-  const Start start = kStarts[static_cast<unsigned char>(text.front())];
-  return start == Start::safe || (start == Start::word && text.size() > kLongestKeyword) || !resolves_to_other(text);
 }
 
 void add_quoted(TextAppender& out, std::string_view text) {
@@ -262,7 +217,7 @@ void add_quoted(TextAppender& out, std::string_view text) {
 
 bool fits_block(std::string_view text) {
   if (text.find('\n') == std::string_view::npos) return false;
-  const std::uint8_t classes = classes_of(text);
+  const std::uint8_t classes = classes_of(text.substr(skip_plain_lines(text, 0)));
   if ((classes & kControl) != 0) return false;
   // Line breaks alone would hang on nothing but the count of empty lines.
   if (text.find_first_not_of('\n') == std::string_view::npos) return false;

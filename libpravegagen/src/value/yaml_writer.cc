@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <cstring>
 
 #include "value/go_number.h"
 #include "value/yaml_scalar.h"
@@ -26,33 +27,33 @@ void YamlWriter::end_map() { close("{}"); }
 void YamlWriter::begin_list() { open(Holder::list); }
 void YamlWriter::end_list() { close("[]"); }
 
+// Keys and strings are most of what is written. What they call comes last, so that they need to save no registers.
 void YamlWriter::key(std::string_view name) {
-  char* const at = begin_entry(name.size());
+  if (!out_.has(room_for(name.size()))) return make_room_for(&YamlWriter::key, name);
+  char* const at = begin_entry();
   place_ = Place::after_key;
-  if (copy_if_plain(at, name) && name.size() <= kLongestSimpleKey) {
-    at[name.size()] = ':';
-    out_.move_to(at + name.size() + 1);
-  } else {
-    out_.move_to(at);
-    unusual_key(name);
-  }
+  if (!copy_if_plain(at, name) || name.size() > kLongestSimpleKey) return unusual_key(at, name);
+  at[name.size()] = ':';
+  out_.move_to(at + name.size() + 1);
 }
 
 void YamlWriter::plain_key(std::string_view name) {
-  char* const at = begin_entry(name.size());
+  if (!out_.has(room_for(name.size()))) return make_room_for(&YamlWriter::plain_key, name);
+  char* const at = begin_entry();
   place_ = Place::after_key;
   at[name.size()] = ':';
   out_.move_to(at + name.size() + 1);
-  name.copy(at, name.size());
+  std::memcpy(at, name.data(), name.size());
 }
 
 void YamlWriter::null() { plain("null"); }
 void YamlWriter::boolean(bool value) { plain(value ? "true" : "false"); }
 
 void YamlWriter::integer(std::int64_t value) {
-  char buffer[24];
-  const auto [end, error] = std::to_chars(buffer, buffer + sizeof buffer, value);
-  plain(std::string_view(buffer, static_cast<std::size_t>(end - buffer)));
+  constexpr std::size_t kLongest = 20;
+  out_.need(room_for(kLongest));
+  char* const at = begin_scalar();
+  end_line(std::to_chars(at, at + kLongest, value).ptr);
 }
 
 void YamlWriter::number(double value) {
@@ -65,23 +66,28 @@ void YamlWriter::number(double value) {
 }
 
 void YamlWriter::string(std::string_view value) {
-  char* const at = begin_scalar(value.size());
-  if (copy_if_plain(at, value)) return end_line(at + value.size());
-  out_.move_to(at);
-  unusual_string(value);
-  out_.need(1);
-  end_line(out_.cursor());
+  if (!out_.has(room_for(value.size()))) return make_room_for(&YamlWriter::string, value);
+  char* const at = begin_scalar();
+  if (!copy_if_plain(at, value)) return unusual_string(at, value);
+  end_line(at + value.size());
 }
 
 void YamlWriter::plain(std::string_view text) {
-  char* const at = begin_scalar(text.size());
+  out_.need(room_for(text.size()));
+  char* const at = begin_scalar();
   end_line(at + text.copy(at, text.size()));
+}
+
+[[gnu::noinline]] void YamlWriter::make_room_for(void (YamlWriter::*write)(std::string_view), std::string_view text) {
+  out_.need(room_for(text.size()));
+  (this->*write)(text);
 }
 
 inline void YamlWriter::open(Holder holder) {
   Level level{holder, true, level_.indent};
   if (level_.holder == Holder::list) {
-    out_.move_to(begin_item(0));
+    out_.need(room_for(0));
+    out_.move_to(begin_item());
     place_ = Place::after_dash;
     level.indent += 2;
   } else if (level_.holder == Holder::map && holder == Holder::map) {
@@ -105,23 +111,21 @@ inline void YamlWriter::close(std::string_view empty_form) {
   }
 }
 
-// Where a key or a dash begins, with room for that many bytes and the signs around them. The cursor is handed on and not kept in out_: a
-// compiler must read a member anew after each byte that is written.
-inline char* YamlWriter::begin_entry(std::size_t bytes) {
+// Where a key or a dash begins. The cursor is handed on and not kept in out_: a compiler must read a member anew after each byte that is
+// written.
+inline char* YamlWriter::begin_entry() {
   const std::size_t indent = level_.indent;
   const Place place = place_;
-  out_.need(indent + bytes + 8);
   level_.empty = false;
   char* at = out_.cursor();
   if (place == Place::after_key) *at++ = '\n';
   return place == Place::after_dash ? at : TextAppender::blanks(at, indent);
 }
 
-char* YamlWriter::begin_item(std::size_t bytes) { return std::copy_n("- ", 2, begin_entry(bytes)); }
+inline char* YamlWriter::begin_item() { return std::copy_n("- ", 2, begin_entry()); }
 
-inline char* YamlWriter::begin_scalar(std::size_t bytes) {
-  if (level_.holder == Holder::list) return begin_item(bytes);
-  out_.need(bytes + 2);
+inline char* YamlWriter::begin_scalar() {
+  if (level_.holder == Holder::list) return begin_item();
   char* at = out_.cursor();
   if (level_.holder == Holder::map) *at++ = ' ';
   return at;
@@ -135,13 +139,14 @@ inline void YamlWriter::end_line(char* at) {
 }
 
 // A key that copy_if_plain is not sure of.
-void YamlWriter::unusual_key(std::string_view name) {
-  std::string text(name);
+[[gnu::noinline]] void YamlWriter::unusual_key(char* at, std::string_view name) {
+  out_.move_to(at);
+  std::string quoted;
   if (needs_quotes(name)) {
-    text.clear();
-    TextAppender quoted(text);
-    add_quoted(quoted, name);
+    TextAppender to(quoted);
+    add_quoted(to, name);
   }
+  const std::string_view text = quoted.empty() ? name : quoted;
   const bool simple = text.size() <= kLongestSimpleKey;
   if (!simple) out_.add("? ");
   out_.add(text);
@@ -153,8 +158,9 @@ void YamlWriter::unusual_key(std::string_view name) {
   out_.put(':');
 }
 
-// Likewise a string, without the end of its last line.
-void YamlWriter::unusual_string(std::string_view text) {
+// Likewise a string.
+[[gnu::noinline]] void YamlWriter::unusual_string(char* at, std::string_view text) {
+  out_.move_to(at);
   if (!needs_quotes(text)) {
     out_.put(text);
   } else if (fits_block(text)) {
@@ -162,6 +168,8 @@ void YamlWriter::unusual_string(std::string_view text) {
   } else {
     add_quoted(out_, text);
   }
+  out_.need(1);
+  end_line(out_.cursor());
 }
 
 void YamlWriter::block(std::string_view text) {

@@ -48,14 +48,17 @@ class YamlWriter {
 
   void open(Holder holder);
   void close(std::string_view empty_form);
-  char* begin_entry(std::size_t bytes);
-  char* begin_item(std::size_t bytes);
-  char* begin_scalar(std::size_t bytes);
+  // Of an entry with that many bytes and the signs around them; the three below need it.
+  [[nodiscard]] std::size_t room_for(std::size_t bytes) const { return level_.indent + bytes + 8; }
+  char* begin_entry();
+  char* begin_item();
+  char* begin_scalar();
+  void make_room_for(void (YamlWriter::*write)(std::string_view), std::string_view text);
   void end_line(char* at);
   void plain(std::string_view text);
   void block(std::string_view text);
-  void unusual_key(std::string_view name);
-  void unusual_string(std::string_view text);
+  void unusual_key(char* at, std::string_view name);
+  void unusual_string(char* at, std::string_view text);
 
   TextAppender out_;
   Level level_;                 // that entries are written to
