@@ -1,10 +1,11 @@
 // A program of somebody who has only Go: renders a file as the command does. With a number behind it, tells how many
-// microseconds of a processor one time takes of so many.
+// microseconds of a processor one time takes of so many, in the round that was least disturbed.
 package main
 
 import (
 	"fmt"
 	"log"
+	"math"
 	"os"
 	"strconv"
 	"syscall"
@@ -33,12 +34,18 @@ func main() {
 		log.Fatal(err)
 	}
 	render()
-	before := used()
-	for range times {
-		render()
+	least := int64(math.MaxInt64)
+	for range times / round {
+		before := used()
+		for range round {
+			render()
+		}
+		least = min(least, used()-before)
 	}
-	fmt.Println((used() - before) / int64(times))
+	fmt.Println(least / round)
 }
+
+const round = 15
 
 func used() int64 {
 	var usage syscall.Rusage

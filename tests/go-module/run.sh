@@ -10,7 +10,7 @@ root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd)
 module=$1 command=$2 pkgconfig=${3-}
 stage=$(mktemp -d)
 trap 'chmod -R u+w -- "$stage" && rm -rf -- "$stage"' EXIT
-export GOMODCACHE=$stage/modules GOFLAGS=-modcacherw GOWORK=off
+export GOMODCACHE=$stage/modules GOFLAGS="-modcacherw -trimpath" GOWORK=off
 
 # The flags are in the key of Go's cache, which what pkg-config says is not.
 with_native() {
