@@ -22,7 +22,7 @@ def arguments():
     parser.add_argument("--stack", choices=("reference", "render"), default=os.environ.get("PLANE_STACK"),
                         help="what the behaviour checks run: the manifest in reference/ (default without a program), "
                              "or our render of the input beside it (default with one)")
-    parser.add_argument("--only", metavar="GROUP", choices=("batch", "definitions", "behaviour", "plans", "killed", "adoption"), help="run one group of checks")
+    parser.add_argument("--only", metavar="GROUP", nargs="+", choices=GROUPS, default=GROUPS, help=f"of {', '.join(GROUPS)}")
     parser.add_argument("--prove", action="store_true",
                         help="instead: break things on purpose and see that the checks say so")
     parser.add_argument("--random", metavar="COUNT", type=int, default=0, help="instead: so many stacks made at random in each mode")
@@ -142,6 +142,10 @@ def adoption_checks(options, report, bin_folder):
         plane.stop(options.logs and pathlib.Path(options.logs) / "adoption")
 
 
+GROUPS = {"batch": batch_checks, "definitions": definition_checks, "behaviour": behaviour_checks, "plans": plan_checks, "killed": killed_checks,
+          "adoption": adoption_checks}
+
+
 def proofs(options, report, bin_folder):
     folder = cases.HERE / "reference"
     plane = planes.Plane(bin_folder, lease=20)
@@ -174,18 +178,8 @@ def main():
         if options.random:
             random_checks(options, report, bin_folder)
             return report.close()
-        if options.only in (None, "batch"):
-            batch_checks(options, report, bin_folder)
-        if options.only in (None, "definitions"):
-            definition_checks(options, report, bin_folder)
-        if options.only in (None, "behaviour"):
-            behaviour_checks(options, report, bin_folder)
-        if options.only in (None, "plans"):
-            plan_checks(options, report, bin_folder)
-        if options.only in (None, "killed"):
-            killed_checks(options, report, bin_folder)
-        if options.only in (None, "adoption"):
-            adoption_checks(options, report, bin_folder)
+        for group in options.only:
+            GROUPS[group](options, report, bin_folder)
     except KeyboardInterrupt:
         report.say("interrupted; everything was stopped")
         return 130
