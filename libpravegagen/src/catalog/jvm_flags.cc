@@ -42,8 +42,7 @@ std::optional<JvmOption> find_jvm_option(std::string_view name) {
   std::size_t end = kTable.size();
   while (begin < end) {
     const std::size_t middle = begin + (end - begin) / 2;
-    std::size_t line = kTable.find('\n', middle) + 1;
-    if (line >= end) line = begin;
+    const std::size_t line = middle == 0 ? 0 : kTable.rfind('\n', middle - 1) + 1;
     const std::size_t next = kTable.find('\n', line) + 1;
     const std::string_view found = kTable.substr(line, kTable.find('\t', line) - line);
     if (found == name) {

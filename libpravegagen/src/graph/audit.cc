@@ -74,7 +74,6 @@ void audit_annotations(const TextMap& annotations, Findings& findings) {
                      "keep long texts in a ConfigMap");
     }
     // The API server compares annotation keys without regard to case.
-    if (!qualified_name_problem(key)) continue;
     if (const auto problem = qualified_name_problem(lower_case(key))) {
       findings.error(Code::illegal_label, findings.path_to_text(key, value), "the annotation key \"" + key + "\" " + *problem);
     }

@@ -1,4 +1,5 @@
 #include "model/platform.h"
+
 #include "text/trim.h"
 
 namespace pvg {

@@ -74,11 +74,7 @@ Value pass_through(const std::optional<Value>& member, std::string_view type) {
   return detail::pass_through(member, type, PassThroughAge::current);
 }
 
-std::vector<std::string> shell(std::string script) {
-  std::vector<std::string> words = {"/bin/sh", "-c", ""};
-  words.back() = std::move(script);
-  return words;
-}
+std::vector<std::string> shell(std::string script) { return {"/bin/sh", "-c", std::move(script)}; }
 
 void set_timing(const Timing& timing, const std::optional<Probe>& user, kube::Probe& probe) {
   const Probe& given = value_or_empty(user);

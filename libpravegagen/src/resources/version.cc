@@ -15,15 +15,15 @@ namespace {
 using Numbers = std::array<std::int64_t, 3>;
 
 std::optional<Numbers> numbers_of(std::string_view version) {
-  if (version.starts_with('v')) version.remove_prefix(1);
+  const std::optional<std::string> normal = normalize_version(version);
+  if (!normal) return std::nullopt;
   Numbers numbers{};
-  const char* at = version.data();
-  const char* const end = at + version.size();
+  const char* at = normal->data();
+  const char* const end = at + normal->size();
   for (std::int64_t& number : numbers) {
-    if (&number != numbers.data() && (at == end || *at++ != '.')) return std::nullopt;
     const auto [next, error] = std::from_chars(at, end, number);
-    if (error != std::errc() || !is_digit(*at)) return std::nullopt;
-    at = next;
+    if (error != std::errc()) return std::nullopt;
+    at = next == end ? next : next + 1;
   }
   return numbers;
 }

@@ -29,10 +29,7 @@ constexpr std::array<std::uint8_t, 256> kClasses = [] {
 bool is(char c, unsigned classes) { return (kClasses[static_cast<unsigned char>(c)] & classes) != 0; }
 
 bool all(std::string_view text, unsigned classes) {
-  for (const char c : text) {
-    if (!is(c, classes)) return false;
-  }
-  return true;
+  return std::all_of(text.begin(), text.end(), [classes](char c) { return is(c, classes); });
 }
 
 std::string too_long(std::string_view text, std::size_t limit) {
@@ -45,12 +42,11 @@ bool is_dns_label(std::string_view text) {
 
 // Labels with dots between.
 bool is_dns_subdomain(std::string_view text) {
-  char before = '.';
-  for (const char c : text) {
-    if (!is(c, kLower | kDigit) && (before == '.' || (c == '.' ? before == '-' : c != '-'))) return false;
-    before = c;
+  for (std::size_t dot = text.find('.'); dot != std::string_view::npos; dot = text.find('.')) {
+    if (!is_dns_label(text.substr(0, dot))) return false;
+    text.remove_prefix(dot + 1);
   }
-  return is(before, kLower | kDigit);
+  return is_dns_label(text);
 }
 
 // Letters, digits, '-', '_' and '.', beginning and ending with a letter or digit.
@@ -147,7 +143,7 @@ std::optional<std::string> image_problem(std::string_view text) {
   }
   // A first part that looks like a host may have capitals.
   const std::string_view first = path.substr(0, path.find('/'));
-  if (first.size() < path.size() && (first == "localhost" || std::ranges::any_of(first, [](char c) { return c == '.' || c == ':'; }))) {
+  if (first.size() < path.size() && (first == "localhost" || first.find_first_of(".:") != std::string_view::npos)) {
     path.remove_prefix(first.size() + 1);
   }
   std::size_t begin = 0;
