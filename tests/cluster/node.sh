@@ -21,8 +21,11 @@ done
 ip route replace unreachable "10.244.$n.0/24" # what a bridge says of a pod that is gone
 echo 1 >/proc/sys/net/ipv4/ip_forward
 
-# Layers never change, so that links to them do (as long as both names lie in one mount); the databases do change.
+labels=()
 if [[ ! -d $own/lib/containerd ]]; then
+  # At the first start only: a kubelet would put these back over the zone that a case has given the node since.
+  labels=("--node-labels=topology.kubernetes.io/zone=zone-${letters:n-1:1},topology.kubernetes.io/region=region-1")
+  # Layers never change, so that links to them do (as long as both names lie in one mount); the databases do change.
   cp -al "$files/images" "$own/lib/containerd"
   find "$own/lib/containerd" -name '*.db' -exec cp {} {}.own \; -exec mv {}.own {} \;
 fi
@@ -86,7 +89,7 @@ run containerd containerd --config /run/containerd.toml
 until [[ -S /run/containerd/containerd.sock ]]; do sleep 0.1; done
 again() { while :; do "$@" || true; sleep 0.5; done; } # the kubelet ends if containerd is not ready yet
 run kubelet again kubelet --config=/run/kubelet.yaml --kubeconfig="$pki/$node.kubeconfig" --hostname-override="$node" --node-ip="$ip" \
-  --cloud-provider=external --node-labels="topology.kubernetes.io/zone=zone-${letters:n-1:1},topology.kubernetes.io/region=region-1" -v=2
+  --cloud-provider=external "${labels[@]}" -v=2
 # nft comes with libraries that are not installed.
 run proxy env LD_LIBRARY_PATH="$(dirname -- "$files/tools"/usr/lib/*/libnftables.so.1)" kube-proxy --kubeconfig="$pki/proxy.kubeconfig" \
   --proxy-mode=nftables --hostname-override="$node" --cluster-cidr="$pods_cidr" --conntrack-max-per-core=0 --conntrack-min=0
