@@ -29,10 +29,10 @@ WANTED = ["bash", "coreutils", "curl", "dash", "findutils", "grep", "hostname", 
 UNWANTED = {"debconf", "perl-base", "dpkg", "tar", "ca-certificates", "ca-certificates-java", "openssl", "java-common", "install-info"}
 SKIPPED = re.compile(r"/(usr/share/(doc|man|locale|info|lintian|bug|zoneinfo|icons|fonts)|etc/(init|cron|apt|pam|logrotate|profile)|var)")
 LINKED = ("bin", "sbin", "lib", "lib64")  # to the folders of the same names in /usr
-# Pravega's images of BookKeeper have the same server and scripts from 0.11 to 0.13.
+# Pravega's images of BookKeeper have the same server from 0.10 to 0.13.
 TAGS = {"zookeeper": ["pravega/zookeeper:0.2.15"], "zookeeper-3.9": ["zookeeper:3.9.6"],
-        "bookkeeper": [f"pravega/bookkeeper:0.{minor}.0" for minor in (11, 12, 13)], "bookkeeper-4.17": ["apache/bookkeeper:4.17.3"],
-        "pravega": ["pravega/pravega:0.13.0"], "pravega-0.12": ["pravega/pravega:0.12.0"], "pravega-0.11": ["pravega/pravega:0.11.0"],
+        "bookkeeper": [f"pravega/bookkeeper:0.{minor}.0" for minor in (10, 11, 12, 13)], "bookkeeper-4.17": ["apache/bookkeeper:4.17.3"],
+        "pravega": ["pravega/pravega:0.13.0"], **{f"pravega-0.{minor}": [f"pravega/pravega:0.{minor}.0"] for minor in (10, 11, 12)},
         "client": ["test/client:1"]}
 ZOOKEEPER_HOME = "/apache-zookeeper-bin"  # its images start in a folder of user 1000
 PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -166,23 +166,25 @@ def main() -> None:
             archive.add(layer.path, layer.path.name)
             return layer
 
-        def image(tags: list[str], entrypoint: list[str], workdir: str, *layers: Layer) -> None:
+        def image(tag: str, entrypoint: list[str], workdir: str, *layers: Layer) -> None:
+            """RELEASE tells a stand-in which version of its script it stands for."""
             config = json.dumps({"architecture": "amd64", "os": "linux",
-                                 "config": {"Entrypoint": entrypoint, "WorkingDir": workdir, "Env": [PATH]},
+                                 "config": {"Entrypoint": entrypoint, "WorkingDir": workdir, "Env": [PATH, f"RELEASE={tag.split(':')[1]}"]},
                                  "rootfs": {"type": "layers", "diff_ids": [f"sha256:{layer.digest}" for layer in layers]}})
             name = hashlib.sha256(config.encode()).hexdigest() + ".json"
             add_text(name, config)
-            manifest.append({"Config": name, "RepoTags": tags, "Layers": [layer.path.name for layer in layers]})
+            manifest.append({"Config": name, "RepoTags": [tag], "Layers": [layer.path.name for layer in layers]})
 
         below = add_layer("debian", debian)
-        image(["test/pause:1"], ["/bin/sleep", "infinity"], "/", below)
+        image("test/pause:1", ["/bin/sleep", "infinity"], "/", below)
         for name, tags in TAGS.items():
             jars = store.classpath(name).split(":")
             if name == "bookkeeper":  # for its zu.jar, which leads to these
                 jars += store.classpath("zookeeper").split(":")
             workdir = ZOOKEEPER_HOME if name.startswith("zookeeper") else laid[name].workdir
             above = add_layer(name, functools.partial(component, stand_ins=laid[name].folder, jars=jars, workdir=workdir))
-            image(tags, laid[name].entrypoint, workdir, below, above)
+            for tag in tags:
+                image(tag, laid[name].entrypoint, workdir, below, above)
         add_text("manifest.json", json.dumps(manifest))
 
 

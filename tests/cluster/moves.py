@@ -99,10 +99,10 @@ def update(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 def upgrades(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     """From release to release, and then to the images that get fixes."""
     old_images: dict[str, object] = {f"{ZK}.image": {"repository": "pravega/zookeeper", "tag": "0.2.15"},
-                                     f"{BK}.image.imageSpec.repository": "pravega/bookkeeper", f"{BK}.version": "0.11.0"}
-    owner = Owner(cluster, pravegagen, {**old_images, **TWO_COPIES, f"{ZK}.replicas": 3, f"{BK}.replicas": 3, f"{PV}.version": "0.11.0"})
+                                     f"{BK}.image.imageSpec.repository": "pravega/bookkeeper", f"{BK}.version": "0.10.0"}
+    owner = Owner(cluster, pravegagen, {**old_images, **TWO_COPIES, f"{ZK}.replicas": 3, f"{BK}.replicas": 3, f"{PV}.version": "0.10.0"})
     owner.installs()
-    for version in ("0.12.0", "0.13.0"):
+    for version in ("0.11.0", "0.12.0", "0.13.0"):
         owner.changes(f"to {version}", {f"{BK}.version": version, f"{PV}.version": version})
     for path in old_images:
         del owner.settings[path]

@@ -14,7 +14,7 @@ HERE = pathlib.Path(__file__).resolve().parent.parent
 # The official images, by their releases; they have none of the operator's and Pravega's scripts.
 OFFICIAL = ("zookeeper-3.8", "zookeeper-3.9", "bookkeeper-4.17")
 SCRIPTS = shutil.ignore_patterns("common.sh", "zookeeper*.sh", "pravega_entrypoint.sh", "bk_server.conf", "log4j.properties")
-PROFILES = ("zookeeper", "bookkeeper", "pravega", "client", *OFFICIAL, "pravega-0.11", "pravega-0.12")
+PROFILES = ("zookeeper", "bookkeeper", "pravega", "client", *OFFICIAL, "pravega-0.10", "pravega-0.11", "pravega-0.12")
 # The stock file of the BookKeeper image mentions these too; none of its configuration classes has a constant for them.
 MORE_BOOKKEEPER_KEYS = ("prometheusStatsHttpPort", "prometheusStatsHttpEnable", "prometheusStatsHttpAddress", "codahaleStatsPrefix",
                         "codahaleStatsGraphiteEndpoint", "codahaleStatsOutputFrequencySeconds", "zkTimeout", "extraServerComponents", "httpServerClass",

@@ -23,14 +23,14 @@ export BK_tlsTrustStorePasswordPath=/var/private/tls/bookie.truststore.passwd
 IFS=, read -ra folders <<<"$BK_journalDirectories,$BK_ledgerDirectories"
 mkdir -p "${folders[@]}"
 
-# The identity is made once and kept in the journal.
+# The identity is made once and kept in the journal. Before 0.10.1 there is none, and a bookie goes by its address.
 cookie=${BK_journalDirectories%%,*}/current/VERSION
 if [[ -f $cookie ]]; then
     BK_bookieId=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie")
 else
     BK_bookieId=$(hostname)-$RANDOM
 fi
-export BK_bookieId
+if [[ $RELEASE == 0.10.0 ]]; then unset BK_bookieId; else export BK_bookieId; fi
 
 # Only keys that the stock file mentions are taken over; the others are dropped without a word.
 while IFS='=' read -r key _; do
