@@ -100,7 +100,8 @@ class Context:
                    "-cp", f"/opt/classes:{self.store.classpath('client')}", "Client", str(limit), *steps]
         code, _ = container.run(command, limit + 60, log=line)
         (self.cluster.folder / "logs/client.log").open("a").write("\n".join(seen) + "\n")
-        return [] if code == 0 else [f"client: exit code {code}: " + " | ".join(seen[-4:])]
+        reasons = [text for text in seen if not text.startswith("\t")]  # without the frames of a stack trace
+        return [] if code == 0 else [f"client: exit code {code}: " + " | ".join(reasons[-4:])]
 
     def in_client(self, command, timeout):
         """A command in the client's pod; (exit code, output)."""

@@ -44,8 +44,8 @@ FAULTS = {
     "owner": (_spec("StatefulSet", "bk-bookie", "spec", "template", "spec", "securityContext", "fsGroup", value=None), r"bk-bookie-\d: CrashLoopBackOff"),
     "zookeeper-address": (_replace("ConfigMap", "bk-bookie", "ZK_URL", "zk-client", "zk-clients"), "not ready in time: .*bk-bookie-0"),
     "readiness": (_spec("StatefulSet", "bk-bookie", *CONTAINER, "readinessProbe", "httpGet", "path", value="/none"), "not ready in time: .*bk-bookie-0"),
-    "liveness": (_spec("StatefulSet", "bk-bookie", *CONTAINER, "livenessProbe", value={"tcpSocket": {"port": 9}}), "bk-bookie-0: the liveness probe fails"),
-    "controller-port": (_replace("ConfigMap", CONTROLLER, "CONTROLLER_SERVER_PORT", "9090", "9191"), "client: .*gave up|not ready in time"),
+    "liveness": (_spec("StatefulSet", "bk-bookie", *CONTAINER, "livenessProbe", value={"tcpSocket": {"port": 9}}), r"bk-bookie-\d: the liveness probe fail.*port 9\b"),
+    "controller-port": (_replace("ConfigMap", CONTROLLER, "CONTROLLER_SERVER_PORT", "9090", "9191"), "client: .*(gave up|UNAVAILABLE)"),
     "quorum": (_replace("ConfigMap", STORE, "JAVA_OPTS", "ensemble.size=3", "ensemble.size=5"), "not ready in time: .*pv-pravega|client: .*gave up"),
     "claim": (_spec("StatefulSet", "bk-bookie", *CONTAINER, "volumeMounts", value=[{"name": "conf", "mountPath": "/opt/bookkeeper/conf"},
                     {"name": "index", "mountPath": "/bk/index"}, {"name": "journal", "mountPath": "/bk/journal"},
@@ -53,7 +53,8 @@ FAULTS = {
     "user": (_spec("StatefulSet", "zk", "spec", "template", "spec", "securityContext", value={"runAsUser": 2000}), "zk-0: CrashLoopBackOff"),
     "path": (_replace("ConfigMap", "bk-bookie", "BK_ledgerDirectories", "/bk/ledgers-1", "/ledgers-1"), r"bk-bookie-\d: CrashLoopBackOff"),
     "heap": (_replace("ConfigMap", "bk-bookie", "BOOKIE_MEM_OPTS", "-Xms256m -Xmx512m", "-Xmx4m"), r"bk-bookie-\d: CrashLoopBackOff"),
-    "certificate-name": (_certificate_of_another, r"not ready in time: .*zk-\d"),
+    # Members do not verify each other's names, and become ready; their clients do.
+    "certificate-name": (_certificate_of_another, "not ready in time: bk-bookie-0(?!.*zk-)"),
 }
 CASES = {"certificate-name": "tls"}  # the others are put into base
 
