@@ -9,6 +9,10 @@ set(golden_dir ${PROJECT_SOURCE_DIR}/golden)
 # Of an optimized build the tests are not part: compiling them would take longer than they run.
 add_compile_options($<$<CONFIG:Release>:-O0>)
 
+add_library(in_project OBJECT in_project.cc)
+target_compile_definitions(in_project PRIVATE PVG_PROJECT="${PROJECT_SOURCE_DIR}")
+target_include_directories(in_project INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
+
 # Links the objects of the layers up to the given one: a layer's tests build even while one below it does not.
 function(pravegagen_link_layers name last_layer)
   foreach(layer IN LISTS PRAVEGAGEN_LAYERS)
@@ -28,9 +32,7 @@ endfunction()
 function(pravegagen_gtest name last_layer label)
   add_executable(${name} ${ARGN})
   pravegagen_link_layers(${name} ${last_layer})
-  target_compile_definitions(${name} PRIVATE
-    PVG_GOLDEN_DIR="${golden_dir}" PVG_TESTS_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
-  target_link_libraries(${name} PRIVATE GTest::gtest_main)
+  target_link_libraries(${name} PRIVATE in_project GTest::gtest_main)
   add_test(NAME ${name} COMMAND ${name})
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 600)
 endfunction()

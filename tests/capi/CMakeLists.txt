@@ -23,8 +23,7 @@ target_link_libraries(test_capi_threads PRIVATE Threads::Threads)
 pravegagen_gtest(test_capi_memory capi capi memory_test.cc)
 
 pravegagen_c_program(test_capi_leak leak_test.cc)
-target_compile_definitions(test_capi_leak PRIVATE
-  PVG_STACK="${PROJECT_SOURCE_DIR}/tests/parity/cases/stack-zk-bk-pravega/input.yaml")
+target_link_libraries(test_capi_leak PRIVATE in_project)
 
 pravegagen_script_test(test_capi_symbols capi ${CMAKE_CURRENT_SOURCE_DIR}/symbols_test.py
   $<TARGET_FILE:pravegagen_shared> ${PROJECT_SOURCE_DIR}/libpravegagen/include/pravegagen/pravegagen.h ${PRAVEGAGEN_SOVERSION})

@@ -2,6 +2,8 @@
 // large as half of them did.
 #include <unistd.h>
 
+#include "in_project.h"
+
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
@@ -35,7 +37,7 @@ long resident_bytes() {
 }  // namespace
 
 int main(int argc, char** argv) {
-  std::ifstream file(PVG_STACK, std::ios::binary);
+  std::ifstream file(in_project("tests/parity/cases/stack-zk-bk-pravega/input.yaml"), std::ios::binary);
   const std::string stack(std::istreambuf_iterator<char>(file), {});
   const long count = argc > 1 ? std::atol(argv[1]) : 5000;
   long before = 0;

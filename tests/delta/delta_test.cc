@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "commands/commands.h"
+#include "in_project.h"
 #include "model/delta.h"
 #include "program/settings.h"
 #include "value/reader.h"
@@ -120,7 +121,7 @@ TEST(Delta, EveryDifferenceHasARowAndEveryRowADifference) {
   std::set<std::string_view> used;
   std::set<std::string> unexplained;
   int compared = 0;
-  for (const fs::path& folder : fs::directory_iterator(fs::path(PVG_TESTS_DIR) / "parity" / "cases")) {
+  for (const fs::path& folder : fs::directory_iterator(in_project("tests/parity/cases"))) {
     const std::vector<Source> source = completed({"input.yaml", read_file(folder / "input.yaml")});
     const auto operators = rendered(source, Mode::operators);
     const auto hardened = rendered(source, Mode::hardened);

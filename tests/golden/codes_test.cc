@@ -4,6 +4,7 @@
 #include <string>
 
 #include "golden_case.h"
+#include "in_project.h"
 #include "text/diagnostic.h"
 
 namespace pvg::golden {
@@ -11,7 +12,7 @@ namespace {
 
 TEST(Codes, EachIsInACase) {
   std::string all;
-  for (const Case& of : discover(PVG_GOLDEN_DIR)) {
+  for (const Case& of : discover(in_project("golden"))) {
     all += read_file(of.folder / "expected.diag") + read_file(of.folder / "expected.warn");
   }
   for (const CodeFacts& facts : code_table()) {

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "golden_case.h"
+#include "in_project.h"
 #include "pravegagen/pravegagen.hpp"
 #include "value/reader.h"
 #include "value/sink.h"
@@ -201,7 +202,7 @@ std::string test_name(const testing::TestParamInfo<Case>& info) {
 }
 
 GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(Golden);
-INSTANTIATE_TEST_SUITE_P(Cases, Golden, testing::ValuesIn(discover(PVG_GOLDEN_DIR)), test_name);
+INSTANTIATE_TEST_SUITE_P(Cases, Golden, testing::ValuesIn(discover(in_project("golden"))), test_name);
 
 }  // namespace
 

@@ -13,6 +13,7 @@
 
 #include "graph/lint.h"
 #include "graph/lint_tool.h"
+#include "in_project.h"
 #include "resources/render_config.h"
 #include "value/reader.h"
 
@@ -45,7 +46,7 @@ struct Waiver {
 
 std::vector<Waiver> read_waivers() {
   std::vector<Waiver> out;
-  std::istringstream lines(read_file(fs::path(PVG_GOLDEN_DIR) / "waivers"));
+  std::istringstream lines(read_file(in_project("golden/waivers")));
   for (std::string line; std::getline(lines, line);) {
     if (line.empty() || line[0] == '#') continue;
     Waiver waiver;
@@ -86,7 +87,7 @@ bool is_rendered(const fs::path& folder) { return read_file(folder / "options").
 TEST(Lint, NoFindingWithoutAWaiverAndNoWaiverWithoutAFinding) {
   std::vector<Waiver> waivers = read_waivers();
   int outputs = 0;
-  for (const fs::path& area : fs::directory_iterator(PVG_GOLDEN_DIR)) {
+  for (const fs::path& area : fs::directory_iterator(in_project("golden"))) {
     if (!fs::is_directory(area)) continue;
     for (const fs::path& folder : fs::directory_iterator(area)) {
       const std::string text = read_file(folder / "expected.yaml");

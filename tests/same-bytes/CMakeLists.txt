@@ -1,4 +1,4 @@
-# The golden outputs through the command, C and C++; scripts/check has the same with Go and Python.
+# The golden outputs through the command, C and C++; scripts/check has the same with JavaScript. Go and Python have them among their tests.
 foreach(source IN ITEMS driver.c driver.cc)
   string(REPLACE driver. same_bytes_ name ${source})
   add_executable(${name} ${source})

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "../program/program_test_support.h"
+#include "in_project.h"
 #include "rules/rules.h"
 #include "value/json_writer.h"
 #include "value/sink.h"
@@ -129,7 +130,7 @@ std::string file_text(const std::filesystem::path& path) {
 TEST(CustomResourceDefinitions, EveryRuleWithErrorsIsOneOfTheServerOrSaysWhyNot) {
   int errors = 0;
   std::set<std::string> silent;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(PVG_GOLDEN_DIR)) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(in_project("golden"))) {
     if (entry.path().filename() != "input.yaml" || entry.file_size() > 100000) continue;
     test::Decoding run;
     test::read(run, {file_text(entry.path())}, Mode::hardened);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "in_project.h"
 #include "program_test_support.h"
 #include "text/trim.h"
 
@@ -99,7 +100,7 @@ TEST(ConvertV1alpha1, ThePageHasEveryField) {
     }
     rows += "| `" + path + "` | " + places + " | " + (dropped ? "dropped" : "kept") + " |\n";
   });
-  std::ifstream file(PVG_TESTS_DIR "/unit/program/v1alpha1_fields.md", std::ios::binary);
+  std::ifstream file(in_project("tests/unit/program/v1alpha1_fields.md"), std::ios::binary);
   const std::string page{std::istreambuf_iterator<char>(file), {}};
   EXPECT_NE(page.find("|---|---|---|\n" + rows + "\n"), std::string::npos) << "v1alpha1_fields.md lacks:\n" << rows;
 }

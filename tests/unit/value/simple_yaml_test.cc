@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "in_project.h"
 #include "reader_test_support.h"
 
 namespace pvg::reader_test {
@@ -82,7 +83,7 @@ TEST(SimpleYaml, AgreesAboutTextsWithOneCharacterChanged) {
 TEST(SimpleYaml, ReadsTheResourcesOfTheRecordings) {
   int documents = 0;
   int simple = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(PVG_TESTS_DIR "/parity/cases")) {
+  for (const auto& entry : std::filesystem::directory_iterator(in_project("tests/parity/cases"))) {
     std::ifstream file(entry.path() / "input.yaml", std::ios::binary);
     const std::string text(std::istreambuf_iterator<char>(file), {});
     for (std::size_t begin = 0; begin < text.size();) {
