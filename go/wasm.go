@@ -27,7 +27,20 @@ type compiler struct {
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
 	mutex   sync.Mutex
-	idle    []api.Module
+	idle    []*instance
+}
+
+// An instance keeps its functions, each of which has a stack that would have to grow anew.
+type instance struct {
+	api.Module
+	functions map[string]api.Function
+}
+
+func (i *instance) function(name string) api.Function {
+	if i.functions[name] == nil {
+		i.functions[name] = i.ExportedFunction(name)
+	}
+	return i.functions[name]
 }
 
 // An instance that had to grow beyond this is not kept.
@@ -59,7 +72,7 @@ func load() (*compiler, error) {
 	return c, err
 }
 
-func (c *compiler) takeIdle() api.Module {
+func (c *compiler) takeIdle() *instance {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	last := len(c.idle) - 1
@@ -71,15 +84,16 @@ func (c *compiler) takeIdle() api.Module {
 	return instance
 }
 
-func (c *compiler) take() (api.Module, error) {
-	if instance := c.takeIdle(); instance != nil {
-		return instance, nil
+func (c *compiler) take() (*instance, error) {
+	if idle := c.takeIdle(); idle != nil {
+		return idle, nil
 	}
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize")
-	return c.runtime.InstantiateModule(context.Background(), c.module, config)
+	module, err := c.runtime.InstantiateModule(context.Background(), c.module, config)
+	return &instance{module, map[string]api.Function{}}, err
 }
 
-func (c *compiler) give(instance api.Module) error {
+func (c *compiler) give(instance *instance) error {
 	if instance.Memory().Size() > keptBytes {
 		return instance.Close(context.Background())
 	}
@@ -109,7 +123,7 @@ func call(request []byte) ([]byte, error) {
 
 // exchangeIn calls pvg_call and pvg_result_answer as C would: with a place for the result's address and the answer's, both of 32 bits, before
 // the request.
-func exchangeIn(instance api.Module, request []byte) ([]byte, error) {
+func exchangeIn(instance *instance, request []byte) ([]byte, error) {
 	const places = 16
 	var err error
 	invoke := func(function string, arguments ...uint64) uint32 {
@@ -117,7 +131,7 @@ func exchangeIn(instance api.Module, request []byte) ([]byte, error) {
 			return 0
 		}
 		var results []uint64
-		results, err = instance.ExportedFunction(function).Call(context.Background(), arguments...)
+		results, err = instance.function(function).Call(context.Background(), arguments...)
 		if err != nil || len(results) == 0 {
 			return 0
 		}

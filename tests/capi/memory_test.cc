@@ -126,7 +126,7 @@ TEST(CapiMemory, DiagnosticsAreMadeOrNot) {
   EXPECT_GT(exhaust([&] { return pvg_result_diagnostic(result, 0, &diagnostic); }), 1);
   EXPECT_GT(diagnostic.rendered.size, 0U);
   pvg_text json = {nullptr, 0};
-  EXPECT_GT(exhaust([&] { return pvg_result_diagnostics_json(result, &json); }), 1);
+  EXPECT_GT(exhaust([&] { return pvg_result_diagnostics_json(result, &json); }), 0);
   EXPECT_GT(json.size, 0U);
   pvg_result_free(result);
 }

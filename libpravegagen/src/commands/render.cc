@@ -55,7 +55,14 @@ std::string write(const Graph& graph, OutputFormat format) {
   constexpr std::size_t kUsualBytes = 1800;
   out.reserve(kUsualBytes * graph.nodes.size());
   switch (format) {
-    case OutputFormat::yaml:
+    case OutputFormat::yaml: {
+      YamlWriter writer(out);
+      for (const Node& node : graph.nodes) {
+        if (!out.empty()) out += "---\n";
+        write_node(writer, node);
+      }
+      return out;
+    }
     case OutputFormat::ndjson:
       for (const Node& node : graph.nodes) write_part(out, node, format, out.empty());
       return out;

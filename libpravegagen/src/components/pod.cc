@@ -61,7 +61,7 @@ void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, ku
   writer.name = model.container;
   writer.image = workload.image.reference;
   writer.image_pull_policy = workload.image.pull_policy;
-  writer.command = {"/bin/sh", "-c", model.script};
+  writer.command = kube::shell(model.script);
   for (std::size_t i = 0; i < model.properties.size(); ++i) {
     const SecretProperty& property = model.properties[i];
     const bool has_lines = !property.line.key.empty();

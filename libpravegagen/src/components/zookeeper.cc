@@ -95,7 +95,9 @@ kube::Object size_job(const ZookeeperModel& model) {
   out.pod = size_pod(job, model.workload);
   out.backoff_limit = job.backoff_limit;
   out.ttl_seconds_after_finished = job.ttl_seconds_after_finished;
+  constexpr std::size_t kUsualBytes = 4096;
   std::string text;
+  text.reserve(kUsualBytes);
   JsonWriter writer(text, JsonWriter::Style::compact);
   kube::encode(writer, object);
   out.metadata =

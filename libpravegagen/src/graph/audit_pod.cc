@@ -188,7 +188,7 @@ void audit_container(const OrUser<kube::Container>& item, const NameSet& volumes
     }
     if (image_problem(ours->image)) audit_image(ours->image, place_of_image(ours->image, findings), findings);
     audit_ports(ours->ports, findings);
-    audit_resources(ours->resources, findings);
+    if (!is_ours(ours->resources)) audit_resources(ours->resources, findings);
     audit_variables(ours->env, findings);
     return;
   }

@@ -34,8 +34,8 @@ void boolean(Sink& sink, std::string_view key, const std::optional<bool>& value)
   sink.boolean(*value);
 }
 
-template <typename Sink>
-void texts(Sink& sink, std::string_view key, const std::vector<std::string>& values) {
+template <typename Sink, typename List>
+void texts(Sink& sink, std::string_view key, const List& values) {
   if (values.empty()) return;
   sink.plain_key(key);
   sink.begin_list();
@@ -47,12 +47,11 @@ template <typename Sink>
 void text_map(Sink& sink, std::string_view key, const TextMap& map) {
   if (map.empty()) return;
   sink.plain_key(key);
-  sink.begin_map();
-  for (const auto& [name, value] : map) {
-    sink.key(name);
-    sink.string(value);
+  if constexpr (requires { sink.texts(map); }) {
+    sink.texts(map);
+  } else {
+    write_texts(sink, map);
   }
-  sink.end_map();
 }
 
 template <typename Sink>

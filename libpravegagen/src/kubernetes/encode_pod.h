@@ -55,7 +55,7 @@ void encode_mount(Sink& sink, const VolumeMount& mount) {
 }
 
 template <typename Sink>
-void encode_exec(Sink& sink, const std::vector<std::string>& command) {
+void encode_exec(Sink& sink, const Command& command) {
   map(sink, "exec", [&] { texts(sink, "command", command); });
 }
 

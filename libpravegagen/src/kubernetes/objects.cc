@@ -2,6 +2,14 @@
 
 namespace pvg::kube {
 
+Command shell(std::string script) {
+  Command out;
+  out.emplace_back("/bin/sh");
+  out.emplace_back("-c");
+  out.push_back(std::move(script));
+  return out;
+}
+
 std::string_view api_version(const Object& object) {
   if (const auto* other = std::get_if<OtherObject>(&object)) return other->api_version;
   return std::visit(

@@ -21,6 +21,10 @@ using IntOrString = std::variant<std::int32_t, std::string, CopyGuard>;
 template <typename T>
 using OrUser = std::variant<T, Value>;
 
+// A program with its arguments, which may be a long script: objects share it with their models.
+using Command = SharedList<std::string>;
+[[nodiscard]] Command shell(std::string script);
+
 struct OwnerReference {
   std::string api_version;
   std::string kind;
@@ -150,7 +154,7 @@ struct Volume {
 
 // Asks with the one that is set: a command, an HTTP path on a port, a TCP connection to a port.
 struct Probe {
-  std::vector<std::string> command;
+  Command command;
   std::string http_path;
   std::string http_scheme;
   std::optional<IntOrString> http_port;
@@ -166,8 +170,8 @@ struct Container {
   std::string name;
   std::string image;
   std::string image_pull_policy;
-  std::vector<std::string> command;
-  std::vector<std::string> args;
+  Command command;
+  Command args;
   Value ports;
   std::vector<EnvFrom> env_from;
   std::vector<OrUser<EnvVar>> env;
@@ -176,7 +180,7 @@ struct Container {
   std::optional<Probe> startup_probe;
   std::optional<Probe> readiness_probe;
   std::optional<Probe> liveness_probe;
-  std::vector<std::string> pre_stop;
+  Command pre_stop;
   Value security_context;
   std::string working_dir;
 };

@@ -9,6 +9,7 @@ namespace {
 class Fnv {
  public:
   void add(std::string_view text) {
+#pragma GCC unroll 8
     for (const char c : text) {
       hash_ ^= static_cast<unsigned char>(c);
       hash_ *= 1099511628211ULL;

@@ -49,8 +49,8 @@ struct ScratchModel {
 // An init container of ours: it fills a scratch volume before the server starts.
 struct PreparationModel {
   std::string container;
-  std::vector<std::string> command;
-  std::vector<std::string> args;
+  kube::Command command;
+  kube::Command args;
   std::string volume;
   std::string mount_path;
   Value resources;
@@ -228,12 +228,12 @@ struct WorkloadModel {
   std::optional<std::int64_t> termination_grace_period_seconds;
   std::string priority_class;
   std::vector<std::string> image_pull_secrets;
-  std::vector<std::string> command;  // none: the image's entry point
-  std::vector<EnvModel> env;         // ours, before the user's
+  kube::Command command;      // none: the image's entry point
+  std::vector<EnvModel> env;  // ours, before the user's
   std::vector<ScratchModel> scratch;
   std::vector<PreparationModel> preparations;
   std::optional<SecretPropertiesModel> secret_properties;
-  std::vector<std::string> pre_stop;
+  kube::Command pre_stop;
   std::optional<kube::Probe> startup;
   kube::Probe readiness;
   kube::Probe liveness;
@@ -279,8 +279,8 @@ struct ExternalServiceModel {
 struct PluginCopy {
   std::string container;
   std::string image;
-  std::vector<std::string> command;  // none: the image copies by its own entry point
-  std::vector<std::string> args;
+  kube::Command command;  // none: the image copies by its own entry point
+  kube::Command args;
   std::string mount_path;  // where it sees the volume
 };
 
@@ -426,7 +426,7 @@ struct ZookeeperModel {
   std::string cluster;
   std::string pod_generate_name;
   WorkloadModel workload;
-  std::vector<std::string> command;
+  kube::Command command;
   std::string working_dir;
   ConfigModel config;
   Value ports;  // []ContainerPort

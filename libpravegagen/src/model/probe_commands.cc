@@ -10,21 +10,21 @@ namespace {
 // The REST server answers for health since this version.
 constexpr std::string_view kHealthSince = "0.10.0";
 
-std::vector<std::string> shell(std::string script) { return {"/bin/sh", "-c", std::move(script)}; }
+using kube::shell;
 
-std::vector<std::string> listens(std::int32_t port) {
+kube::Command listens(std::int32_t port) {
   const std::string number = std::to_string(port);
   return shell(concat({"netstat -ltn 2> /dev/null | grep ", number, " || ss -ltn 2> /dev/null | grep ", number}));
 }
 
-std::vector<std::string> asks_health(std::int32_t rest_port, std::string_view what) {
+kube::Command asks_health(std::int32_t rest_port, std::string_view what) {
   const std::string url = concat({"://localhost:", std::to_string(rest_port), "/v1/health/", what, "'"});
   return shell(concat({"curl -s -X GET 'http", url, " || curl -s -k -X GET 'https", url}));
 }
 
 // Before 0.10 the controller is asked for its scopes: over TLS or not as JAVA_OPTS says, with a user that must be refused
 // when authentication is on.
-std::vector<std::string> asks_scopes(std::int32_t rest_port, bool authentication) {
+kube::Command asks_scopes(std::int32_t rest_port, bool authentication) {
   const std::string address = "://localhost:" + std::to_string(rest_port) + "/v1/scopes/'";
   const auto get = [&](std::string_view scheme) {
     const std::string url = " -X GET '" + std::string(scheme) + address;
@@ -47,20 +47,20 @@ std::vector<std::string> asks_scopes(std::int32_t rest_port, bool authentication
 
 }  // namespace
 
-std::vector<std::string> pravega_liveness(std::string_view version, std::int32_t port, std::int32_t rest_port) {
+kube::Command pravega_liveness(std::string_view version, std::int32_t port, std::int32_t rest_port) {
   return is_version_below(version, kHealthSince) ? listens(port) : asks_health(rest_port, "liveness");
 }
 
-std::vector<std::string> segment_store_readiness(std::string_view version, std::int32_t port, std::int32_t rest_port) {
+kube::Command segment_store_readiness(std::string_view version, std::int32_t port, std::int32_t rest_port) {
   return is_version_below(version, kHealthSince) ? listens(port) : asks_health(rest_port, "readiness");
 }
 
-std::vector<std::string> controller_readiness(std::string_view version, std::int32_t rest_port, bool authentication) {
+kube::Command controller_readiness(std::string_view version, std::int32_t rest_port, bool authentication) {
   return is_version_below(version, kHealthSince) ? asks_scopes(rest_port, authentication) : asks_health(rest_port, "readiness");
 }
 
-std::vector<std::string> bookie_readiness() { return shell("/opt/bookkeeper/bin/bookkeeper shell bookiesanity"); }
+kube::Command bookie_readiness() { return shell("/opt/bookkeeper/bin/bookkeeper shell bookiesanity"); }
 
-std::vector<std::string> bookie_liveness(std::int32_t port) { return listens(port); }
+kube::Command bookie_liveness(std::int32_t port) { return listens(port); }
 
 }  // namespace pvg::probe_commands

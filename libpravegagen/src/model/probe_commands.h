@@ -3,19 +3,19 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <string_view>
-#include <vector>
+
+#include "kubernetes/objects.h"
 
 namespace pvg::probe_commands {
 
 // pravega-operator pkg/util/pravegacluster.go HealthcheckCommand, SegmentStoreReadinessCheck, ControllerReadinessCheck.
-[[nodiscard]] std::vector<std::string> pravega_liveness(std::string_view version, std::int32_t port, std::int32_t rest_port);
-[[nodiscard]] std::vector<std::string> segment_store_readiness(std::string_view version, std::int32_t port, std::int32_t rest_port);
-[[nodiscard]] std::vector<std::string> controller_readiness(std::string_view version, std::int32_t rest_port, bool authentication);
+[[nodiscard]] kube::Command pravega_liveness(std::string_view version, std::int32_t port, std::int32_t rest_port);
+[[nodiscard]] kube::Command segment_store_readiness(std::string_view version, std::int32_t port, std::int32_t rest_port);
+[[nodiscard]] kube::Command controller_readiness(std::string_view version, std::int32_t rest_port, bool authentication);
 
 // bookkeeper-operator controllers/bookie.go makeBookiePodSpec, pkg/util/bookkeepercluster.go HealthcheckCommand.
-[[nodiscard]] std::vector<std::string> bookie_readiness();
-[[nodiscard]] std::vector<std::string> bookie_liveness(std::int32_t port);
+[[nodiscard]] kube::Command bookie_readiness();
+[[nodiscard]] kube::Command bookie_liveness(std::int32_t port);
 
 }  // namespace pvg::probe_commands

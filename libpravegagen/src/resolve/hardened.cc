@@ -64,7 +64,8 @@ void harden_pod(const Platform& platform, std::string_view account, bool user_ac
   workload.claims_when_deleted = "Retain";
   workload.claims_when_scaled = "Retain";
   workload.update_strategy = "RollingUpdate";
-  workload.pre_stop = shell(scripts::stop());
+  static const kube::Command kStop = kube::shell(scripts::stop());
+  workload.pre_stop = kStop;
   PodPassThrough& user = workload.pass_through;
   user.pod_security_context = security::pod_context(platform, user.pod_security_context);
   user.container_security_context = security::container_context(platform);
@@ -73,8 +74,6 @@ void harden_pod(const Platform& platform, std::string_view account, bool user_ac
 Value pass_through(const std::optional<Value>& member, std::string_view type) {
   return detail::pass_through(member, type, PassThroughAge::current);
 }
-
-std::vector<std::string> shell(std::string script) { return {"/bin/sh", "-c", std::move(script)}; }
 
 void set_timing(const Timing& timing, const std::optional<Probe>& user, kube::Probe& probe) {
   const Probe& given = value_or_empty(user);

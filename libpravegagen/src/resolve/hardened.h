@@ -45,9 +45,6 @@ void give_way(const std::vector<TextVolume>& volumes, const std::vector<MountMod
 // Pass-through of a row's Kubernetes type, as today's API has it; null when it is not set.
 [[nodiscard]] Value pass_through(const std::optional<Value>& member, std::string_view type);
 
-// A command through the shell.
-[[nodiscard]] std::vector<std::string> shell(std::string script);
-
 // A probe with the hardened timing, over which the user's own numbers win.
 struct Timing {
   std::int32_t initial_delay = 0;  // 0: none

@@ -168,7 +168,7 @@ void harden_bookie_probes(const Probes& probes, WorkloadModel& workload) {
 }
 
 void harden_bookie_placement(const BookkeeperClusterSpec& spec, const Platform& platform, WorkloadModel& workload) {
-  const TextMap& target = workload.labels.target;
+  const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = hardened::pass_through(spec.affinity, "Affinity");
   if (user.affinity.is_null()) {

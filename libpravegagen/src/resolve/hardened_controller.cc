@@ -42,11 +42,12 @@ TextMap controller_data(const PravegaResource& resource, const memory::Plan& pla
 }
 
 void harden_controller_placement(const PravegaSpec& pravega, WorkloadModel& workload) {
+  const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = pass_through(pravega.controller_pod_affinity, "Affinity");
-  if (user.affinity.is_null()) user.affinity = placement::apart_on_hosts(workload.labels.target, false);
+  if (user.affinity.is_null()) user.affinity = placement::apart_on_hosts(target, false);
   // By revision, so that the pods of a roll do not count with those that they replace.
-  Value zones = placement::spread_over_zones(placement::Binding::should, workload.labels.target);
+  Value zones = placement::spread_over_zones(placement::Binding::should, target);
   zones.set("matchLabelKeys", Value::list({"pod-template-hash"}));
   user.topology_spread_constraints = Value::list({std::move(zones)});
   user.tolerations = pass_through(pravega.controller_pod_tolerations, "[]Toleration");

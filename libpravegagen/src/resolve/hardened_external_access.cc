@@ -108,7 +108,7 @@ void resolve_external_access(const PravegaResource& resource, SegmentStoreModel&
   if (!resource.namespace_.empty()) model.permissions.push_back(nodes(resource, model));
   // A node's port leads to one segment store of it.
   if (workload.pass_through.affinity.is_null()) {
-    workload.pass_through.affinity = placement::apart_on_hosts(workload.labels.target, true);
+    workload.pass_through.affinity = placement::apart_on_hosts(placement::label_selector(workload.labels.target), true);
   }
 }
 

@@ -90,7 +90,7 @@ std::string controller_url(const PravegaResource& resource) {
 // A controller reports itself not live until segment stores serve, so liveness looks at the status alone.
 void resolve_health_probes(const HealthServer& server, const Probes& user, WorkloadModel& workload) {
   if (server.port_name.empty()) {
-    workload.liveness.command = shell(ask_health(server, "-o /dev/null ", "liveness"));
+    workload.liveness.command = kube::shell(ask_health(server, "-o /dev/null ", "liveness"));
   } else {
     if (server.tls) workload.liveness.http_scheme = "HTTPS";
     workload.liveness.http_port = std::string(server.port_name);
@@ -98,7 +98,7 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
   }
   set_timing(kLiveness, user.liveness_probe, workload.liveness);
   workload.startup = startup(workload.liveness);
-  workload.readiness.command = shell(concat({"[ \"$(", ask_health(server, "", "readiness"), ")\" = true ]"}));
+  workload.readiness.command = kube::shell(concat({"[ \"$(", ask_health(server, "", "readiness"), ")\" = true ]"}));
   set_timing(kReadiness, user.readiness_probe, workload.readiness);
 }
 

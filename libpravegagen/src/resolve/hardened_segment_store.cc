@@ -56,7 +56,7 @@ TextMap segment_store_data(const PravegaResource& resource, const PravegaLinks& 
 // Over hosts it must hold: a preference alone stacks all of them on the node that a new claim with late binding is made for.
 // They hold no data, so the wrong zone is better than none.
 void harden_segment_store_placement(const PravegaSpec& pravega, const Platform& platform, WorkloadModel& workload) {
-  const TextMap& target = workload.labels.target;
+  const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = pass_through(pravega.segment_store_pod_affinity, "Affinity");
   const auto hosts = platform.has_nodes_for(workload.replicas) ? placement::Binding::must : placement::Binding::should;

@@ -69,7 +69,7 @@ void harden_zookeeper_probes(const Probes& probes, WorkloadModel& workload) {
 }
 
 void harden_zookeeper_placement(const ZookeeperPodPolicy& pod, const Platform& platform, WorkloadModel& workload) {
-  const TextMap& target = workload.labels.target;
+  const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = hardened::pass_through(pod.affinity, "Affinity");
   if (user.affinity.is_null()) {

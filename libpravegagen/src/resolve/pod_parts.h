@@ -26,7 +26,7 @@ namespace pvg::detail {
   return number.value_or(0) == 0 ? std::nullopt : number;
 }
 
-[[nodiscard]] inline kube::Probe probe(const std::optional<Probe>& timing, std::vector<std::string> command) {
+[[nodiscard]] inline kube::Probe probe(const std::optional<Probe>& timing, kube::Command command) {
   const Probe& given = value_or_empty(timing);
   kube::Probe model;
   model.command = std::move(command);

@@ -137,8 +137,8 @@ void check_relations(Product product, std::span<const SetProperty> given, const 
   if (given.empty()) return;
   const Relations relations(product, given, facts);
   for (const Property& owner : properties_of(product)) {
+    if (owner.needs_text.size == 0) continue;
     const std::string_view needs = owner.needs();
-    if (needs.empty()) continue;
     const bool concerned = std::any_of(given.begin(), given.end(), [&](const SetProperty& one) {
       return one.found.property == &owner || needs.find(one.found.property->key()) != needs.npos;
     });

@@ -68,10 +68,10 @@ void default_member(const Field& row, void* member, std::string_view text, Mode 
 
 void apply_constant_defaults(const Table& table, void* object, Mode mode) {
   for (const Field& row : table.fields) {
+    const std::string_view text = constant_default(row, mode);
+    if (text.empty() && row.type != FieldType::object && row.type != FieldType::object_list) continue;
     void* member = row.member(object);
-    if (const std::string_view text = constant_default(row, mode); !text.empty()) {
-      default_member(row, member, text, mode);
-    }
+    if (!text.empty()) default_member(row, member, text, mode);
     if (row.type == FieldType::object) {
       if (void* inner = row.get(member)) apply_constant_defaults(row.table(), inner, mode);
     } else if (row.type == FieldType::object_list) {

@@ -70,9 +70,16 @@ void JsonWriter::end_list() { close(']'); }
 void JsonWriter::key(std::string_view name) {
   before_value();
   add_text(out_, name);
-  out_.put(':');
-  if (style_ == Style::pretty) out_.put(' ');
-  after_key_ = true;
+  after_key();
+}
+
+void JsonWriter::plain_key(std::string_view name) {
+  before_value();
+  out_.need(name.size() + 4);
+  out_.put('"');
+  out_.put(name);
+  out_.put('"');
+  after_key();
 }
 
 void JsonWriter::null() { literal("null"); }
@@ -103,35 +110,42 @@ void JsonWriter::before_value() {
     after_key_ = false;
     return;
   }
-  if (has_members_.empty()) return;
-  if (has_members_.back()) out_.add(",");
-  has_members_.back() = true;
+  if (depth_ == 0) return;
+  if (has_members_) out_.add(",");
+  has_members_ = true;
   new_line();
 }
 
+void JsonWriter::after_key() {
+  out_.put(':');
+  if (style_ == Style::pretty) out_.put(' ');
+  after_key_ = true;
+}
+
 void JsonWriter::after_value() {
-  if (has_members_.empty()) out_.finish();
+  if (depth_ == 0) out_.finish();
 }
 
 void JsonWriter::open(char bracket) {
   before_value();
   out_.add(std::string_view(&bracket, 1));
-  has_members_.push_back(false);
+  ++depth_;
+  has_members_ = false;
 }
 
 void JsonWriter::close(char bracket) {
-  const bool had_members = has_members_.back();
-  has_members_.pop_back();
-  if (had_members) new_line();
+  --depth_;
+  if (has_members_) new_line();
+  has_members_ = true;  // of the bracket around it: this one
   out_.add(std::string_view(&bracket, 1));
   after_value();
 }
 
 void JsonWriter::new_line() {
   if (style_ == Style::compact) return;
-  out_.need(1 + 2 * has_members_.size());
+  out_.need(1 + 2 * depth_);
   out_.put('\n');
-  out_.blanks(2 * has_members_.size());
+  out_.blanks(2 * depth_);
 }
 
 std::string compact_json(const Value& value) {

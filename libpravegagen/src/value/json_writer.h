@@ -3,10 +3,10 @@
 // of each bad byte, a number that is not finite as null.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "value/text_appender.h"
 
@@ -23,7 +23,7 @@ class JsonWriter {
 
   void begin_map();
   void key(std::string_view name);
-  void plain_key(std::string_view name) { key(name); }
+  void plain_key(std::string_view name);
   void end_map();
   void begin_list();
   void end_list();
@@ -35,6 +35,7 @@ class JsonWriter {
 
  private:
   void before_value();
+  void after_key();
   void after_value();
   void literal(std::string_view text);
   void open(char bracket);
@@ -43,7 +44,8 @@ class JsonWriter {
 
   TextAppender out_;
   Style style_;
-  std::vector<bool> has_members_;  // one for each open bracket
+  std::size_t depth_ = 0;     // open brackets
+  bool has_members_ = false;  // the innermost of them
   bool after_key_ = false;
 };
 

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "value/text_map.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -53,6 +54,16 @@ void write_value(Sink& sink, const Value& value) {
       return;
     }
   }
+}
+
+template <typename Sink>
+void write_texts(Sink& sink, const TextMap& map) {
+  sink.begin_map();
+  for (const auto& [name, text] : map) {
+    sink.key(name);
+    sink.string(text);
+  }
+  sink.end_map();
 }
 
 // The members as they stand, for what keeps the user's order.

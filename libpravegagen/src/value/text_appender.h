@@ -45,6 +45,12 @@ class TextAppender {
     put(text);
   }
 
+  // Once more what the string has there.
+  void repeat(std::size_t begin, std::size_t bytes) {
+    need(bytes);
+    put({out_.data() + begin, bytes});
+  }
+
   // Leaves the string with what was written. It may then be changed by others before more is appended.
   [[gnu::noinline]] void finish() {
     if (at_ == nullptr) return;

@@ -86,7 +86,7 @@ class TextMap {
     const const_iterator at = lower_bound(key);
     const std::size_t place = static_cast<std::size_t>(at - begin());
     if (at != end() && at->first == key) {
-      entries_[place].second = std::move(text);
+      if (at->second != text) entries_[place].second = std::move(text);
     } else {
       insert(place, key, std::move(text));
     }

@@ -26,7 +26,7 @@ namespace pvg {
 [[nodiscard, gnu::always_inline]] inline bool copy_if_plain(char* to, std::string_view text) {
   const std::size_t size = text.size();
   const char* const from = text.data();
-  if (size < 4 || !is_letter(from[0])) return false;
+  if (size < 4 || !(is_letter(from[0]) || from[0] == '/')) return false;
   if (size < 8) {
     const auto low = word_at<std::uint32_t>(from);
     const auto high = word_at<std::uint32_t>(from + size - 4);

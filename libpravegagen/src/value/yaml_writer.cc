@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "value/go_number.h"
+#include "value/sink.h"
 #include "value/yaml_scalar.h"
 
 namespace pvg {
@@ -70,6 +71,18 @@ void YamlWriter::string(std::string_view value) {
   char* const at = begin_scalar();
   if (!copy_if_plain(at, value)) return unusual_string(at, value);
   end_line(at + value.size());
+}
+
+void YamlWriter::texts(const TextMap& map) {
+  for (const Written& before : written_) {
+    if (before.map.begin() != map.begin() || before.indent != level_.indent) continue;
+    out_.repeat(before.begin, before.size);
+    place_ = Place::line_start;
+    return;
+  }
+  const std::size_t begin = out_.size();
+  write_texts(*this, map);
+  written_[count_written_++ % written_.size()] = {map, level_.indent, begin, out_.size() - begin};
 }
 
 void YamlWriter::plain(std::string_view text) {

@@ -5,6 +5,7 @@
 // is not UTF-8 is written with U+FFFD in place of each bad byte.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -12,12 +13,13 @@
 #include <vector>
 
 #include "value/text_appender.h"
+#include "value/text_map.h"
 
 namespace pvg {
 
 class YamlWriter {
  public:
-  // Appends to out, which must outlive the writer. A document stands there when its root is complete, not before.
+  // Appends to out, which must outlive the writer and keep what that wrote. A document stands there when its root is complete, not before.
   explicit YamlWriter(std::string& out);
 
   void begin_map();
@@ -31,6 +33,8 @@ class YamlWriter {
   void integer(std::int64_t value);
   void number(double value);  // always with a point or exponent, so that it stays a float: 2.0, 1.0e+21, .inf
   void string(std::string_view value);
+  // A mapping that is not empty, behind its key. Labels are those of many objects: what a writer has made of them it copies.
+  void texts(const TextMap& map);
 
  private:
   // Where the next text stands.
@@ -44,6 +48,13 @@ class YamlWriter {
     Holder holder = Holder::document;
     bool empty = true;       // nothing written yet
     std::size_t indent = 0;  // of its entries
+  };
+
+  struct Written {
+    TextMap map;
+    std::size_t indent = 0;
+    std::size_t begin = 0;
+    std::size_t size = 0;
   };
 
   void open(Holder holder);
@@ -64,6 +75,8 @@ class YamlWriter {
   Level level_;                 // that entries are written to
   std::vector<Level> outside_;  // the levels around it, the document first
   Place place_ = Place::line_start;
+  std::array<Written, 16> written_;  // the last ones
+  std::size_t count_written_ = 0;
 };
 
 // Whether a plain scalar of this text would be read as something else, or not at all, by any reader of YAML 1.1 or 1.2.

@@ -70,6 +70,28 @@ TEST(YamlWriterLayout, OthersMayAppendBetweenDocuments) {
   EXPECT_EQ(out, "# head\n---\na: 0\n---\na: 1\n");
 }
 
+TEST(YamlWriterLayout, TextsThatComeAgainHaveTheirDepthAndTheirChanges) {
+  std::string out;
+  std::string expected;
+  YamlWriter writer(out);
+  TextMap labels = {{"a", "1"}};
+  for (int round = 0; round < 100; ++round) {
+    if (round % 3 == 0) labels.set("a", std::to_string(round));
+    writer.begin_map();
+    writer.key("b");
+    writer.texts(labels);
+    writer.key("c");
+    writer.begin_map();
+    writer.key("d");
+    writer.texts(labels);
+    writer.end_map();
+    writer.end_map();
+    const std::string line = "a: \"" + labels.at("a") + "\"\n";
+    expected += "b:\n  " + line + "c:\n  d:\n    " + line;
+  }
+  EXPECT_EQ(out, expected);
+}
+
 TEST(YamlWriterLayout, DeepAndLongTreesGrowTheirRoom) {
   Value tree("x");
   std::string expected;
