@@ -9,6 +9,9 @@ set(golden_dir ${PROJECT_SOURCE_DIR}/golden)
 # Of an optimized build the tests are not part: compiling them would take longer than they run.
 add_compile_options($<$<CONFIG:Release>:-O0>)
 
+# Assertions name their files from the project's root, so that ccache serves a clone in any folder.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+
 add_library(in_project OBJECT in_project.cc)
 target_compile_definitions(in_project PRIVATE PVG_PROJECT="${PROJECT_SOURCE_DIR}")
 target_include_directories(in_project INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})

@@ -27,7 +27,8 @@ class SharedList {
   using const_iterator = const T*;
 
   SharedList() noexcept = default;
-  SharedList(std::initializer_list<T> items) {
+  // It delegates, so that the destructor runs when an item cannot be copied.
+  SharedList(std::initializer_list<T> items) : SharedList() {
     reserve(items.size());
     for (const T& item : items) push_back(item);
   }
