@@ -13,8 +13,10 @@ import xml.etree.ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 INPUTS = ["examples/quickstart.yaml", "golden/hardened/rack-awareness/input.yaml", "golden/hardened/load-balancers/input.yaml"]
-# Goes to the first part by keyboard means and leaves in the title how many connections are lit.
+# Goes to the first part by keyboard means and leaves in the title how many connections are lit. A window that has no focus yet, as on a
+# busy machine, holds the event back.
 PROBE = ("<script>addEventListener('load', () => { document.querySelector('.part[tabindex=\"0\"]').focus();"
+         " if (!document.hasFocus()) document.activeElement.dispatchEvent(new FocusEvent('focus'));"
          " document.title = 'lit ' + document.querySelectorAll('.link.near').length; });</script>")
 
 
