@@ -14,9 +14,10 @@ use_arm64() {
     for file in "$1"/apt/*.deb; do dpkg-deb -x "$file" "$root" || return 1; done
   fi
   export PKG_CONFIG_LIBDIR=$root/usr/lib/$triple/pkgconfig PKG_CONFIG_SYSROOT_DIR=$root
+  # A search path for libraries would leave the name of the folder in what is built, even when it is taken out again.
   arm64_options=(-DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_LIBRARY_ARCHITECTURE="$triple"
     -DCMAKE_C_COMPILER="$triple-gcc" -DCMAKE_CXX_COMPILER="$triple-g++" -DCMAKE_FIND_ROOT_PATH="$root;/usr/$triple"
     -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER -DCMAKE_FIND_ROOT_PATH_MODE_INCLUDE=ONLY -DCMAKE_FIND_ROOT_PATH_MODE_LIBRARY=ONLY
-    -DCMAKE_FIND_ROOT_PATH_MODE_PACKAGE=ONLY -DCMAKE_CROSSCOMPILING_EMULATOR="qemu-aarch64-static;-L;/usr/$triple"
-    -DCPACK_DEBIAN_PACKAGE_ARCHITECTURE=arm64)
+    -DCMAKE_FIND_ROOT_PATH_MODE_PACKAGE=ONLY -DCMAKE_CROSSCOMPILING_EMULATOR="qemu-aarch64-static;-L;/usr/$triple;-E;LD_LIBRARY_PATH=$root/usr/lib/$triple"
+    -DCMAKE_SKIP_BUILD_RPATH=ON -DCMAKE_INSTALL_LIBDIR="lib/$triple" -DCPACK_DEBIAN_PACKAGE_ARCHITECTURE=arm64)
 }
