@@ -319,7 +319,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-5-70acc7f7
+  name: zk-size-5-58f0c054
   namespace: rivers
 spec:
   backoffLimit: 10
@@ -420,7 +420,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -583,7 +583,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 1d832c6b4e6c931a
+        pravegagen.io/checksum: 78fd5c3940ec2e29
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie

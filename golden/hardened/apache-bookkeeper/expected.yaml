@@ -405,7 +405,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-72af27af
+  name: zk-size-3-bc0de3c1
   namespace: streams
 spec:
   backoffLimit: 10
@@ -503,7 +503,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -665,7 +665,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 921ff143724ac07f
+        pravegagen.io/checksum: d5ae970ce93e1d86
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie

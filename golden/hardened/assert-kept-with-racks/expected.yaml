@@ -565,7 +565,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -663,7 +663,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -825,7 +825,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1036,7 +1036,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1247,7 +1247,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1454,7 +1454,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 4e9acc92fc080c1d
+        pravegagen.io/checksum: b8a501fadaee9117
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1656,7 +1656,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 88d92290ed566392
+        pravegagen.io/checksum: 4e394dcf636ad08f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -522,7 +522,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 64fdf287a6bc21c5
+        pravegagen.io/checksum: 310cbf3e8095badf
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -738,7 +738,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 108a58a23930d212
+        pravegagen.io/checksum: 7af41397c2081214
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -231,7 +231,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 9b79948cf16cc376
+        pravegagen.io/checksum: 010e22e89c872798
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -392,7 +392,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 2683ce6f08fa5fd4
+        pravegagen.io/checksum: 8bbee2a407dea6d3
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -255,7 +255,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 40b34316fdc0c319
+        pravegagen.io/checksum: 307baa26787f07b2
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -450,7 +450,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f95e5658f650caf4
+        pravegagen.io/checksum: a648613d4d8b0ca9
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -255,7 +255,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f09d32f288b667d0
+        pravegagen.io/checksum: 0adc083e1050e8da
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -450,7 +450,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 7b5b21b80f2a10bd
+        pravegagen.io/checksum: 816bd206266497ce
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

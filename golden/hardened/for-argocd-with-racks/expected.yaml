@@ -631,7 +631,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-1b7906b7
+  name: zk-size-3-e99b2468
   namespace: streams
 spec:
   backoffLimit: 10
@@ -730,7 +730,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -893,7 +893,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1106,7 +1106,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1319,7 +1319,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1528,7 +1528,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b86675535738fce9
+        pravegagen.io/checksum: 0e1a98942f7aa1e9
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1732,7 +1732,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8ab0b17dbf6f7d2
+        pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

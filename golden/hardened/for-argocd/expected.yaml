@@ -404,7 +404,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 3ba8a2358daf7781
+        pravegagen.io/checksum: db2a189094df8d02
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -602,7 +602,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f36eeba13269be09
+        pravegagen.io/checksum: 54e69132c06f3591
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -326,7 +326,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-1b7906b7
+  name: zk-size-3-e99b2468
   namespace: streams
 spec:
   backoffLimit: 10
@@ -401,7 +401,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    config.kubernetes.io/depends-on: batch/namespaces/streams/Job/zk-size-3-1b7906b7
+    config.kubernetes.io/depends-on: batch/namespaces/streams/Job/zk-size-3-e99b2468
   labels:
     app: zk
     app.kubernetes.io/component: zookeeper
@@ -425,7 +425,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -587,7 +587,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 66909da8a5b66f31
+        pravegagen.io/checksum: "2925695e50164043"
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie

@@ -550,7 +550,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -648,7 +648,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -807,7 +807,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: e6be62d109ac0c90
+        pravegagen.io/checksum: ef1ee6da5ac7b783
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1007,7 +1007,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: dc9d87f3e82bf087
+        pravegagen.io/checksum: e4db77659f1dd109
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1202,7 +1202,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 367247002d7beca0
+        pravegagen.io/checksum: 569cd60dde29d524
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -554,7 +554,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -652,7 +652,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -812,7 +812,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 364eee3246f1a355
+        pravegagen.io/checksum: 3c5654b2963589f2
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1012,7 +1012,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 7d3bf166a860759a
+        pravegagen.io/checksum: 5d804b96b0090442
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1207,7 +1207,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 7c2eb2a62df35b9b
+        pravegagen.io/checksum: 4381771361924c4a
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -556,7 +556,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -654,7 +654,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -814,7 +814,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: cdc1e2ab1f474252
+        pravegagen.io/checksum: f0d1f06dbff98144
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1014,7 +1014,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 462e950acfda04af
+        pravegagen.io/checksum: 0d61ba54238d8a1c
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1211,7 +1211,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 2372448e03de0129
+        pravegagen.io/checksum: ded120ba36a16bf5
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -567,7 +567,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -665,7 +665,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -826,7 +826,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b9b0e660169ff217
+        pravegagen.io/checksum: 21aafde95000cad8
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1037,7 +1037,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b9b0e660169ff217
+        pravegagen.io/checksum: 21aafde95000cad8
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1244,7 +1244,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: aa6abc53a04d484a
+        pravegagen.io/checksum: 5c5f2e09d3f38ca9
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1446,7 +1446,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 7b5b21b80f2a10bd
+        pravegagen.io/checksum: 816bd206266497ce
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -559,7 +559,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -657,7 +657,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -817,7 +817,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: c1d68de7971bcb15
+        pravegagen.io/checksum: 0d406bb4a735ff63
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1029,7 +1029,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: bea87fa2ca025fa1
+        pravegagen.io/checksum: ed8f009a4130bce6
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1226,7 +1226,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 692db0bcec20282f
+        pravegagen.io/checksum: 7efa36e1a483bf7c
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

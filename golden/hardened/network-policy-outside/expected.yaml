@@ -714,7 +714,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 41915459ff4bc381
+        pravegagen.io/checksum: 12b806675f6130bc
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -914,7 +914,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 46ea5bea452617b7
+        pravegagen.io/checksum: 76f8f5d0e7b3e266
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1109,7 +1109,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 1078f20ab1999bbe
+        pravegagen.io/checksum: a4c922d9e4adcdb1
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -872,7 +872,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: ensembles
 spec:
   backoffLimit: 10
@@ -970,7 +970,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -1130,7 +1130,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: becd034872692164
+        pravegagen.io/checksum: 5bec7fffdc0ca444
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1330,7 +1330,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 9f2f7660a62e88b5
+        pravegagen.io/checksum: 27dce0257c17a5fd
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1544,7 +1544,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8f1921d9f84898b9
+        pravegagen.io/checksum: 10ef5afab5348be3
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

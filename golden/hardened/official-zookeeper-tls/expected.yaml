@@ -323,7 +323,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-7486a0c9
+  name: zk-size-3-bcac8694
   namespace: streams
 spec:
   backoffLimit: 10
@@ -421,7 +421,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 1ad4b7c51d860914
+        pravegagen.io/checksum: 3984653c381a61d2
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper

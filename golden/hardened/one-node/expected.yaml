@@ -530,7 +530,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-1-529a770b
+  name: zk-size-1-95eca4b5
 spec:
   backoffLimit: 10
   template:
@@ -626,7 +626,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -785,7 +785,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8847c59caa5c939c
+        pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -984,7 +984,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8e06631203cd2996
+        pravegagen.io/checksum: df049ce7db9d39c5
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1177,7 +1177,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 2df232023a5d697b
+        pravegagen.io/checksum: 673075cdc3a7e557
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

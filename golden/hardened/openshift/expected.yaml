@@ -1043,7 +1043,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-e32142a2
+  name: zk-size-3-01889d43
   namespace: streams
 spec:
   backoffLimit: 10
@@ -1139,7 +1139,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -1296,7 +1296,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: cdc1e2ab1f474252
+        pravegagen.io/checksum: f0d1f06dbff98144
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1493,7 +1493,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 582184578ff3358a
+        pravegagen.io/checksum: 487f86cd85f58a16
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1696,7 +1696,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: a7e1f062b816b6ee
+        pravegagen.io/checksum: 8103c4d59bb7f2da
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -931,7 +931,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
   ownerReferences:
   - apiVersion: zookeeper.pravega.io/v1beta1
@@ -1043,7 +1043,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -1210,7 +1210,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8847c59caa5c939c
+        pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1417,7 +1417,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: df69e1d5d9cb321d
+        pravegagen.io/checksum: a2a8e959303c08b4
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1628,7 +1628,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8ab0b17dbf6f7d2
+        pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

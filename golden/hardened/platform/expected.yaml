@@ -633,7 +633,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
     team: x
-  name: zk-size-3-b6c8ddc7
+  name: zk-size-3-ad2acc3d
   namespace: streams
 spec:
   backoffLimit: 10
@@ -737,7 +737,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -905,7 +905,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8847c59caa5c939c
+        pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1114,7 +1114,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 03d59f9198b3f99b
+        pravegagen.io/checksum: "0b8c7405286f1075"
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1316,7 +1316,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8ab0b17dbf6f7d2
+        pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

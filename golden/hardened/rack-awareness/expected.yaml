@@ -588,7 +588,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -686,7 +686,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -847,7 +847,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1058,7 +1058,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1269,7 +1269,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8784e470219f781
+        pravegagen.io/checksum: 3ce5f7302fdf0da1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1476,7 +1476,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b86675535738fce9
+        pravegagen.io/checksum: 0e1a98942f7aa1e9
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1678,7 +1678,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8ab0b17dbf6f7d2
+        pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

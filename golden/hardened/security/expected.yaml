@@ -564,7 +564,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -662,7 +662,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -822,7 +822,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8847c59caa5c939c
+        pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1022,7 +1022,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 937f4e75c07191c8
+        pravegagen.io/checksum: 73228dce6bb8dec4
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1321,7 +1321,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 928e9c95d7e67ca0
+        pravegagen.io/checksum: 92c98f14ecf8f387
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -229,7 +229,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-1df3b60c
+  name: zk-size-3-5dcf5bbb
   namespace: streams
 spec:
   backoffLimit: 10
@@ -329,7 +329,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 697b8aa975e978ea
+        pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper

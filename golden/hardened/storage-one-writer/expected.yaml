@@ -465,7 +465,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 84e8d86a8139fc08
+        pravegagen.io/checksum: dd6813caa8f3e7d2
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -654,7 +654,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 502716fc49f4392c
+        pravegagen.io/checksum: 8f217c98c2949fc6
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -848,7 +848,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: e956c139c60ca9fd
+        pravegagen.io/checksum: 6de97d0bdf350025
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller
@@ -997,7 +997,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 597bfe0f2439aaf5
+        pravegagen.io/checksum: 4a1ae9c110a3dbf8
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -342,7 +342,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -440,7 +440,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: de29e0ddd8a3cec5
+        pravegagen.io/checksum: e9292709d1581173
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -671,7 +671,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: fa7f58fce6cda0a6
+        pravegagen.io/checksum: 3c018b3b6c35782e
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie

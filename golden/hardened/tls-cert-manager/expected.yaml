@@ -706,7 +706,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -804,7 +804,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 4f5e9b62156676b4
+        pravegagen.io/checksum: 887ac2f92092d851
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -1040,7 +1040,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 37988bcd2f76f1fa
+        pravegagen.io/checksum: 0c65720e41aaa9ed
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1326,7 +1326,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 37988bcd2f76f1fa
+        pravegagen.io/checksum: 0c65720e41aaa9ed
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1612,7 +1612,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 37988bcd2f76f1fa
+        pravegagen.io/checksum: 0c65720e41aaa9ed
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1894,7 +1894,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: cf7f6589e101bf25
+        pravegagen.io/checksum: 0291d75c68e0f052
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -2126,7 +2126,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b905d65b285f9eb7
+        pravegagen.io/checksum: 30b85579a73565a1
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

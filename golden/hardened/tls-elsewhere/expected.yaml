@@ -551,7 +551,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: zookeeper
 spec:
   backoffLimit: 10
@@ -649,7 +649,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: de29e0ddd8a3cec5
+        pravegagen.io/checksum: e9292709d1581173
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -880,7 +880,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: aba7149ae2a3d810
+        pravegagen.io/checksum: 1e966c8911e92616
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1146,7 +1146,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 304d35b185df4af5
+        pravegagen.io/checksum: 95f91ce05bf2587f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1361,7 +1361,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b40a379d7e7f9247
+        pravegagen.io/checksum: af441dc6e1a43530
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -572,7 +572,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -670,7 +670,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: de29e0ddd8a3cec5
+        pravegagen.io/checksum: e9292709d1581173
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -901,7 +901,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: dd67040c1ef05fea
+        pravegagen.io/checksum: cbc7bc74f11cdabf
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1153,7 +1153,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 1f9f909d2132d825
+        pravegagen.io/checksum: b03f090cbc19ab41
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1358,7 +1358,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: b905d65b285f9eb7
+        pravegagen.io/checksum: 30b85579a73565a1
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

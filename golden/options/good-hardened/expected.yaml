@@ -536,7 +536,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-6f79c493
+  name: zk-size-3-cf2efaaa
   namespace: streams
 spec:
   backoffLimit: 10
@@ -634,7 +634,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 791014d9db8c0272
+        pravegagen.io/checksum: 3910e259aa9b9392
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -794,7 +794,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 68497992e4f2c489
+        pravegagen.io/checksum: 0144ebb64d9321a9
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -994,7 +994,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: abdbffbaee1b50e0
+        pravegagen.io/checksum: dec508e6659edaa8
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1158,7 +1158,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: d460c9118a516431
+        pravegagen.io/checksum: 51dd21c42153c124
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -474,7 +474,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 3f5f63f4abe7f3af
+        pravegagen.io/checksum: bce0a8ab7bdf6c42
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -677,7 +677,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: a1c7ba167665dbf4
+        pravegagen.io/checksum: d1b5133b70920600
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -926,7 +926,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: c2fc5aa289084ca3
+        pravegagen.io/checksum: a78d1b6977293681
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

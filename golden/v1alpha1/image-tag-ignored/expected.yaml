@@ -325,7 +325,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 8847c59caa5c939c
+        pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -525,7 +525,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 839a64502ce996d0
+        pravegagen.io/checksum: da783cc2ff54e59b
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -720,7 +720,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: f8ab0b17dbf6f7d2
+        pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

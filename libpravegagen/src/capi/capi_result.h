@@ -71,7 +71,8 @@ pvg_status guarded(Body body) noexcept {
 #endif
 }
 
-inline pvg_text text_of(const std::string &text) { return {text.c_str(), text.size()}; }
+// A zero must stand behind it.
+inline pvg_text text_of(std::string_view text) { return {text.data(), text.size()}; }
 
 // Fills as much of a struct of the caller as the caller's version of it has.
 template <typename Struct>

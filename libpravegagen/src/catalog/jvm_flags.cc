@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstdint>
 #include <limits>
 #include <optional>
 #include <string_view>
@@ -37,25 +38,19 @@ struct JvmOption {
   [[nodiscard]] bool is_taken(std::string_view release) const { return java.find(release) != std::string_view::npos; }
 };
 
+// Where each row begins.
+constexpr auto kRows = [] {
+  std::array<std::uint32_t, std::ranges::count(kTable, '\n')> rows{};
+  for (std::size_t i = 1; i < rows.size(); ++i) rows[i] = static_cast<std::uint32_t>(kTable.find('\n', rows[i - 1]) + 1);
+  return rows;
+}();
+
 std::optional<JvmOption> find_jvm_option(std::string_view name) {
-  std::size_t begin = 0;
-  std::size_t end = kTable.size();
-  while (begin < end) {
-    const std::size_t middle = begin + (end - begin) / 2;
-    const std::size_t line = middle == 0 ? 0 : kTable.rfind('\n', middle - 1) + 1;
-    const std::size_t next = kTable.find('\n', line) + 1;
-    const std::string_view found = kTable.substr(line, kTable.find('\t', line) - line);
-    if (found == name) {
-      const std::vector<std::string_view> cells = split(kTable.substr(line, next - line - 1), '\t');
-      return JvmOption{cells[0], cells[1], cells[2], cells[3], cells[4], cells[5], cells[6]};
-    }
-    if (found < name) {
-      begin = next;
-    } else {
-      end = line;
-    }
-  }
-  return std::nullopt;
+  const auto row = std::ranges::lower_bound(kRows, name, {}, [&](std::uint32_t begin) { return kTable.substr(begin, name.size()); });
+  if (row == kRows.end()) return std::nullopt;
+  const std::vector<std::string_view> cells = split(kTable.substr(*row, kTable.find('\n', *row) - *row), '\t');
+  if (cells[0] != name) return std::nullopt;
+  return JvmOption{cells[0], cells[1], cells[2], cells[3], cells[4], cells[5], cells[6]};
 }
 
 // "0x10", "512m"; nullopt where java reads no number.

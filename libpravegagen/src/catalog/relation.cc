@@ -192,8 +192,7 @@ std::vector<std::string_view> tokens_in(std::string_view expression) {
 
 std::vector<std::string_view> names_in(std::string_view expression) {
   std::vector<std::string_view> names;
-  std::size_t at = 0;
-  for (std::string_view token = next_token(expression, at); !token.empty(); token = next_token(expression, at)) {
+  for (const std::string_view token : tokens_in(expression)) {
     if (!is_name_part(token.front()) || number_of(token) || std::find(kWords.begin(), kWords.end(), token) != kWords.end()) continue;
     if (std::find(names.begin(), names.end(), token) == names.end()) names.push_back(token);
   }

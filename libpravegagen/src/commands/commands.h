@@ -46,8 +46,8 @@ struct RenderedObject {
   std::string kind;
   std::string namespace_;
   std::string name;
-  std::string component;
-  std::string role;
+  std::string_view component;  // of a literal, as the role: the C API hands out the zero behind it
+  std::string_view role;
   Value value;  // filled by what works on trees only
 };
 

@@ -248,8 +248,8 @@ std::vector<RenderedObject> rendered_objects(const Graph& graph) {
     object.kind.append(kube::kind(node.object));
     object.namespace_ = meta.namespace_;
     object.name = meta.name;
-    object.component.append(component_text(node.component));
-    object.role.append(role_text(node.role));
+    object.component = component_text(node.component);
+    object.role = role_text(node.role);
   }
   return out;
 }

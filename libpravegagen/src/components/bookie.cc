@@ -46,7 +46,9 @@ kube::Service headless_service(const BookieModel& model) {
 }  // namespace
 
 void add_bookie(const BookieModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object&& object) { graph.add(Component::bookie, role, model.workload.origin, std::move(object)); };
+  const auto add = [&]<typename Object>(Role role, Object&& object) {
+    graph.add(Component::bookie, role, model.workload.origin, std::forward<Object>(object));
+  };
   if (!model.shares_objects) {
     build::add_account(model.workload, Component::bookie, graph);
     build::add_variables(model.workload, Component::bookie, graph);

@@ -93,8 +93,8 @@ kube::Service external_service(const ExternalServiceModel& external, const Contr
 }  // namespace
 
 void add_controller(const ControllerModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object&& object) {
-    graph.add(Component::controller, role, model.workload.origin, std::move(object));
+  const auto add = [&]<typename Object>(Role role, Object&& object) {
+    graph.add(Component::controller, role, model.workload.origin, std::forward<Object>(object));
   };
   build::add_account(model.workload, Component::controller, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));

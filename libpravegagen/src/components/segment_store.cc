@@ -92,7 +92,9 @@ std::vector<kube::PolicyRule> rules(const PermissionModel& permission) {
 
 // A role and its binding, of the namespace or of the whole cluster.
 void add_permission(const PermissionModel& permission, const WorkloadModel& workload, Graph& graph) {
-  const auto add = [&](Role role, kube::Object&& object) { graph.add(Component::segment_store, role, workload.origin, std::move(object)); };
+  const auto add = [&]<typename Object>(Role role, Object&& object) {
+    graph.add(Component::segment_store, role, workload.origin, std::forward<Object>(object));
+  };
   const std::string& account = workload.service_account;
   if (permission.cluster_wide) {
     const kube::ObjectMeta meta{permission.name, "", "", permission.labels, {}};
@@ -108,8 +110,8 @@ void add_permission(const PermissionModel& permission, const WorkloadModel& work
 }  // namespace
 
 void add_segment_store(const SegmentStoreModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object&& object) {
-    graph.add(Component::segment_store, role, model.workload.origin, std::move(object));
+  const auto add = [&]<typename Object>(Role role, Object&& object) {
+    graph.add(Component::segment_store, role, model.workload.origin, std::forward<Object>(object));
   };
   build::add_account(model.workload, Component::segment_store, graph);
   build::add_variables(model.workload, Component::segment_store, graph);

@@ -3,7 +3,7 @@
 #include "kubernetes/encode.h"
 #include "model/checksum.h"
 #include "resources/object_names.h"
-#include "value/json_writer.h"
+#include "value/yaml_writer.h"
 
 namespace pvg {
 
@@ -98,7 +98,7 @@ kube::Object size_job(const ZookeeperModel& model) {
   constexpr std::size_t kUsualBytes = 4096;
   std::string text;
   text.reserve(kUsualBytes);
-  JsonWriter writer(text, JsonWriter::Style::compact);
+  YamlWriter writer(text);
   kube::encode(writer, object);
   out.metadata =
       build::metadata(names::zookeeper_size_job(model.cluster, model.workload.replicas, checksum(text)), model.workload, job.labels);
@@ -108,8 +108,8 @@ kube::Object size_job(const ZookeeperModel& model) {
 }  // namespace
 
 void add_zookeeper(const ZookeeperModel& model, Graph& graph) {
-  const auto add = [&](Role role, kube::Object&& object) {
-    graph.add(Component::zookeeper, role, model.workload.origin, std::move(object));
+  const auto add = [&]<typename Object>(Role role, Object&& object) {
+    graph.add(Component::zookeeper, role, model.workload.origin, std::forward<Object>(object));
   };
   build::add_account(model.workload, Component::zookeeper, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));

@@ -101,7 +101,6 @@ void audit_ports_of_pod(const kube::PodSpec& pod, Findings& findings) {
 void audit_container_bytes(const OrUser<kube::Container>& container, Findings& findings) {
   const auto* ours = std::get_if<kube::Container>(&container);
   const Value& resources = ours != nullptr ? ours->resources : at(std::get<Value>(container), "resources");
-  if (is_ours(resources)) return;
   audit_bytes(at(resources, "limits"), findings);
   audit_bytes(at(resources, "requests"), findings);
 }

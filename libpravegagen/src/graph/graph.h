@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "kubernetes/objects.h"
@@ -55,8 +56,9 @@ struct Node {
 struct Graph {
   std::vector<Node> nodes;
 
-  void add(Component component, Role role, const Document* origin, kube::Object&& object) {
-    nodes.emplace_back(component, role, origin, std::move(object));
+  template <typename Object>
+  void add(Component component, Role role, const Document* origin, Object&& object) {
+    nodes.emplace_back(component, role, origin, std::forward<Object>(object));
   }
 };
 

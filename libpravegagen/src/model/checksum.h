@@ -10,9 +10,12 @@
 
 namespace pvg {
 
-// Sixteen hexadecimal digits (FNV-1a, 64 bits): no secret is guarded by it, only change is found.
+// Sixteen hexadecimal digits: no secret is guarded by it, only change is found.
 [[nodiscard]] std::string checksum(std::initializer_list<const TextMap*> data);
 [[nodiscard]] std::string checksum(std::string_view text);
+
+// The same for a name that people link to, and that must stay whatever becomes of the checksum.
+[[nodiscard]] std::string fnv1a(std::string_view text);
 
 inline constexpr std::string_view kChecksumAnnotation = "pravegagen.io/checksum";
 

@@ -181,12 +181,13 @@ void harden_bookie_placement(const BookkeeperClusterSpec& spec, const Platform& 
 // The entry point of Pravega's image edits its configuration, so that folder is a copy in an emptyDir, filled by the image itself.
 void resolve_configuration(WorkloadModel& workload) {
   workload.scratch.push_back({"conf", std::string(kConfigPath), "16Mi", ""});
+  static const Value kResources = hardened::resources({"50m", "500m", "128Mi"});
   workload.preparations.push_back({"conf",
                                    {"cp", "-R", std::string(kConfigPath) + "/.", std::string(kPreparePath)},
                                    {},
                                    "conf",
                                    std::string(kPreparePath),
-                                   hardened::resources({"50m", "500m", "128Mi"})});
+                                   kResources});
 }
 
 void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platform, WorkloadModel& workload) {

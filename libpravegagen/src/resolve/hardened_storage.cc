@@ -58,13 +58,14 @@ void resolve_filesystem(const PravegaResource& resource, const FileSystemStorage
                         SegmentStoreModel& model) {
   model.config.data.set("TIER2_STORAGE", "FILESYSTEM");
   model.config.data.set("NFS_MOUNT", kMountPath);
+  static const Value kResources = resources({"10m", "500m", "32Mi"});
   // No kubelet changes the owner of what several nodes write to.
   model.workload.preparations.push_back({"long-term-storage",
                                          {"sh", "-c", scripts::storage_check(kMountPath)},
                                          {},
                                          std::string(names::kStorageVolume),
                                          std::string(kMountPath),
-                                         resources({"10m", "500m", "32Mi"})});
+                                         kResources});
   if (filesystem.persistent_volume_claim) {
     model.storage_claim = pass_through(filesystem.persistent_volume_claim, "PersistentVolumeClaimVolumeSource");
     return;

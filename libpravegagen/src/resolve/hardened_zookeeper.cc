@@ -227,7 +227,8 @@ ZookeeperSizeJobModel size_job(const ZookeeperResource& resource, const Zookeepe
   ZookeeperSizeJobModel job;
   job.labels = hardened::instance_labels(App::zookeeper, kSizeComponent, resource.name, platform);
   job.script = scripts::zookeeper_size(resource.name, model.headless.name, model.client.name, client_port, model.workload.replicas);
-  job.resources = hardened::resources({"50m", "500m", "512Mi"});
+  static const Value kResources = hardened::resources({"50m", "500m", "512Mi"});
+  job.resources = kResources;
   job.pod_security_context = security::pod_context_without_volumes(platform);
   constexpr std::int32_t kAttempts = 10;
   constexpr std::int32_t kKeptSeconds = 600;

@@ -78,7 +78,7 @@ PanelRowModel panel_row(std::string title, std::span<const PanelRow> rows, const
 }
 
 // What Grafana knows the dashboard by: at most 40 characters, the same at every run.
-std::string uid(const MonitoringObject& object) { return "pravegagen-" + checksum(object.namespace_ + "/" + object.name); }
+std::string uid(const MonitoringObject& object) { return "pravegagen-" + fnv1a(object.namespace_ + "/" + object.name); }
 
 std::string title_of(std::string_view what, std::string_view cluster, std::string_view namespace_) {
   return std::string(what) + " " + std::string(cluster) + " (" + std::string(namespace_) + ")";

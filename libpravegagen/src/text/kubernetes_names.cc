@@ -1,4 +1,5 @@
 #include "text/kubernetes_names.h"
+#include "text/ascii.h"
 
 #include <algorithm>
 #include <array>
@@ -123,9 +124,7 @@ std::optional<std::string> port_name_problem(std::string_view text) {
 std::optional<std::string> variable_name_problem(std::string_view text) {
   if (text.empty()) return "is empty";
   if (text.find('=') != std::string_view::npos) return "has a '=' in it";
-  if (!std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; })) {
-    return "may have printable ASCII characters only";
-  }
+  if (!std::ranges::all_of(text, is_printable_ascii)) return "may have printable ASCII characters only";
   return std::nullopt;
 }
 

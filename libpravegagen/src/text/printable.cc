@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 
+#include "text/ascii.h"
 #include "text/utf8.h"
 
 namespace pvg {
@@ -50,8 +51,6 @@ bool within(const std::array<Range, N>& ranges, std::uint32_t c) {
   return std::any_of(ranges.begin(), ranges.end(), [c](Range r) { return r.first <= c && c <= r.last; });
 }
 
-bool is_visible_ascii(char c) { return c >= ' ' && c <= '~'; }
-
 std::string hex(std::uint32_t value, std::size_t digits) {
   std::string out(digits, '0');
   for (std::size_t i = digits; i-- > 0; value >>= 4U) out[i] = "0123456789abcdef"[value & 0xFU];
@@ -70,7 +69,7 @@ std::string escaped(std::uint32_t character) {
 
 PrintedUnit printed_unit(std::string_view text, std::size_t offset) {
   const std::string_view rest = text.substr(offset);
-  if (is_visible_ascii(rest.front())) return {1, std::string(1, rest.front()), 1};
+  if (is_printable_ascii(rest.front())) return {1, std::string(1, rest.front()), 1};
   if (rest.front() == '\t') return {1, " ", 1};
   const std::size_t bytes = utf8_length_at(rest, 0);
   if (bytes == 0) return {1, "\\x" + hex(static_cast<unsigned char>(rest.front()), 2), 4};
@@ -95,7 +94,7 @@ bool has_false_space(std::string_view text) {
 }
 
 std::string printable(std::string_view text) {
-  if (std::ranges::all_of(text, is_visible_ascii)) return std::string(text);
+  if (std::ranges::all_of(text, is_printable_ascii)) return std::string(text);
   std::string out;
   out.reserve(text.size());
   for (std::size_t at = 0; at < text.size();) {

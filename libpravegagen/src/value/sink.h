@@ -6,7 +6,7 @@
 //
 // plain_key() is key() for a name that the caller knows to need no quotes, such as a field's of Kubernetes.
 //
-// A sink that has place() is told where each value of a tree comes from.
+// A sink that has place() is told where each value of a tree comes from; one that has texts() is given a mapping of texts whole.
 //
 // A caller gives the keys of a mapping in bytewise order; write_value sorts those of a Value.
 #pragma once

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstddef>
+
 #include <cstdint>
 #include <cstring>
 #include <string_view>
+#include "text/ascii.h"
 
 namespace pvg {
 
@@ -26,7 +28,7 @@ template <typename Word>
     const std::uint64_t quotes = ((bytes ^ (kOnes * '"')) - kOnes) | ((bytes ^ (kOnes * '\\')) - kOnes);
     if (((unprintable | quotes) & kHighBits) != 0) break;
   }
-  while (offset < text.size() && text[offset] >= ' ' && text[offset] <= '~' && text[offset] != '"' && text[offset] != '\\') ++offset;
+  while (offset < text.size() && is_printable_ascii(text[offset]) && text[offset] != '"' && text[offset] != '\\') ++offset;
   return offset;
 }
 
