@@ -1,6 +1,7 @@
-// The package by hand: what its types promise, bad input, overlays. tests/same-bytes compares its output with that of the command.
+// The package: what its types promise, bad input, overlays, and the golden outputs of the folder that GOLDEN names.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { BadArgument, InvalidInput, load } from "pravegagen";
 
@@ -59,4 +60,21 @@ test("overlays change the objects", () => {
 test("the version is that of the package", () => {
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.resolve("pravegagen")), "utf8"));
   assert.equal(pravegagen("version").text.trim().split("+")[0], version);
+});
+
+test("every golden output comes, byte for byte", () => {
+  const golden = process.env.GOLDEN ?? "golden";
+  const expected = readdirSync(golden, { recursive: true, encoding: "utf8" }).filter((path) => /^[^/]+\/[^/]+\/expected.yaml$/.test(path));
+  assert.ok(expected.length > 100);
+  for (const path of expected) {
+    const folder = join(golden, dirname(path));
+    /** @type {Record<string, any>} */
+    const given = { output: "yaml" };
+    const words = existsSync(join(folder, "options")) ? readFileSync(join(folder, "options"), "utf8") : "";
+    for (const [, name, value] of words.matchAll(/--([^=\s]+)=?(\S*)/g)) given[name] = name === "set" ? [...(given.set ?? []), value] : value || true;
+    const { command = "render", ...options } = given;
+    const names = readdirSync(folder).filter((name) => name === "input.yaml" || name.startsWith("input-"));
+    const inputs = names.sort().map((name) => ({ name, text: readFileSync(join(folder, name)) }));
+    assert.equal(pravegagen(command, { inputs, options }).text, readFileSync(join(golden, path), "utf8"), path);
+  }
 });

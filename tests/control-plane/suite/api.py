@@ -1,7 +1,7 @@
 """A small client of the Kubernetes API: one keep-alive connection, JSON, server warnings kept.
 
 kubectl prints a server's warnings without the object that drew them; this client hands them back with the
-answer, so that a check can say which object it was. Left out: retries, anything but JSON, watches (watch.py).
+answer, so that a check can say which object it was. Left out: retries, anything but JSON, watches (live.py).
 """
 import http.client
 import json

@@ -5,7 +5,7 @@ import re
 import tempfile
 
 from .cases import differences, label
-from .live import PATIENCE, Watch, wait_until
+from .live import PATIENCE, MostDown, wait_until
 from .stack import COMPONENTS, Edit, component, config_maps_of, find, workloads
 
 VOLATILE = ("managedFields", "resourceVersion", "generation", "creationTimestamp")
@@ -115,7 +115,7 @@ def claims_after(live, part, original, number):
 def option(live, part, key, value):
     """An option rolls all pods of the workloads that read a ConfigMap which it changes, and no other pod."""
     configs, pods = settings(live), identities(live)
-    with Watch(live, "bookie") as watch:
+    with MostDown(live, "bookie") as watch:
         live.apply(Edit(options={part: {key: value}}))
         live.settle()
     after, pods_after = settings(live), identities(live)
@@ -170,7 +170,7 @@ def rack_rollout(live, key="gcWaitTime", value="900001", held=True):
         for obj in rolling[1:]:
             obj["spec"]["updateStrategy"] = {"type": "RollingUpdate",
                                              "rollingUpdate": {"partition": obj["spec"]["replicas"]}}
-    with Watch(live, "bookie") as watch:
+    with MostDown(live, "bookie") as watch:
         live.apply(objects=objects)
         live.settle()
         for obj in rolling[1:] if held else []:

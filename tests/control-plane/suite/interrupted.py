@@ -9,7 +9,7 @@ import signal
 import subprocess
 
 from .live import PATIENCE
-from .planning import BK, CLAIM, LARGER, MOVED, PLANS, PV, SIZE, ZK, Cluster, Sampler, as_operators, checked, edited, new_options, replicas
+from .planning import BK, CLAIM, LARGER, MOVED, PLANS, PV, SIZE, ZK, Cluster, FewestReady, as_operators, checked, edited, new_options, replicas
 from .cases import load_all
 
 # Every command that changes something counts; when none is left, the script and all that belongs to it are killed.
@@ -76,11 +76,9 @@ class Killed(Cluster):
 
     def change(self, path, commands, *options, until_end=True):
         """Goes to the resources of a file, killed after one command, then after two, and so on; or once after so many."""
-        sampler = Sampler(self.plane.api(), self.namespace)
         before = replicas([o for o in self.api.items("apps/v1", "StatefulSet", self.namespace)])
         failures = []
-        sampler.start()
-        try:
+        with FewestReady(self) as watch:
             for _ in range(MOST_ROUNDS):
                 script = self.tool("plan", "--live", self.snapshot(), *options, "-o", "script", path)
                 if "\nstages=0\n" in script:
@@ -92,15 +90,9 @@ class Killed(Cluster):
                 commands += 1
             else:
                 failures.append(f"is not through after {MOST_ROUNDS} rounds")
-        finally:
-            sampler.stop()
         after = load_all(self.tool("render", *new_options(options), path))
-        failures += self.compare(path, after, options)
-        for one, number in replicas([o for o in after if o["kind"] == "StatefulSet"]).items():
-            least = min(number, before.get(one, 0)) - 1
-            if sampler.lowest.get(one, 0) < least:
-                failures.append(f"{one}: {sampler.lowest[one]} ready pods at one time, {least} promised")
-        return failures
+        sets = replicas([o for o in after if o["kind"] == "StatefulSet"])
+        return failures + self.compare(path, after, options) + watch.shortfalls(before, sets)
 
 
 OPTION = {(BK, "spec/options"): {"gcWaitTime": "900001"}}

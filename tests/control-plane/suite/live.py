@@ -5,6 +5,7 @@ import os
 import socket
 import threading
 import time
+import urllib.parse
 
 from .stack import COMPONENT, Edit, component, find, workloads
 
@@ -127,25 +128,28 @@ class Live:
 
 
 class Watch(threading.Thread):
-    """Follows the pods of a component and notes how many are down at each change; never samples too late."""
+    """Follows pods, and calls `changed` for how they are at first and after each change: no moment is missed."""
 
-    def __init__(self, live, part):
+    def __init__(self, plane, namespace, selector=""):
         super().__init__(daemon=True)
-        self._live = live
-        self._part = part
+        self._namespace, self._selector = namespace, selector
         self._over = False
-        self.broken = False
-        self._api = live.plane.api()
+        self._api = plane.api()
         self._connection = self._api.connect(timeout=None)
-        self._pods = {}
-        self.worst = 0
-        self.when = None
+        self.pods = {}
+        self.broken = False
         self.changes = 0
 
+    def changed(self):
+        raise NotImplementedError
+
     def __enter__(self):
-        answer = self._api.get("v1", "Pod", self._live.namespace, labelSelector=f"{COMPONENT}={self._part}")
-        self._pods = {p["metadata"]["name"]: ready(p) for p in answer.body["items"]}
-        self._version = answer.body["metadata"]["resourceVersion"]
+        answer = self._api.get("v1", "Pod", self._namespace, labelSelector=self._selector)
+        self.pods = {p["metadata"]["name"]: p for p in answer.body["items"]}
+        self.changed()
+        query = {"watch": 1, "labelSelector": self._selector, "resourceVersion": answer.body["metadata"]["resourceVersion"]}
+        self._connection.request("GET", f"{self._api.path('v1', 'Pod', self._namespace)}?{urllib.parse.urlencode(query)}")
+        self._stream = self._connection.getresponse()
         self.start()
         return self
 
@@ -159,24 +163,28 @@ class Watch(threading.Thread):
         self._connection.close()
 
     def run(self):
-        path = self._api.path("v1", "Pod", self._live.namespace)
-        self._connection.request("GET", f"{path}?watch=1&labelSelector={COMPONENT}%3D{self._part}"
-                                        f"&resourceVersion={self._version}")
-        stream = self._connection.getresponse()
-        while not self._over:
-            try:
-                line = stream.readline()
-            except (OSError, http.client.HTTPException):
-                line = b""
-            if not line:
-                break
-            self._note(json.loads(line))
-        self.broken = not self._over
+        try:
+            while line := self._stream.readline():
+                event = json.loads(line)
+                pod = event["object"]
+                self.pods[pod["metadata"]["name"]] = {**pod, "status": {}} if event["type"] == "DELETED" else pod
+                self.changes += 1
+                self.changed()
+        except (OSError, ValueError, http.client.HTTPException):
+            pass
+        finally:
+            self.broken = not self._over
 
-    def _note(self, event):
-        pod = event["object"]
-        self._pods[pod["metadata"]["name"]] = event["type"] != "DELETED" and ready(pod)
-        self.changes += 1
-        down = sorted(name for name, up in self._pods.items() if not up)
+
+class MostDown(Watch):
+    """How many pods of a component are down at worst, and which."""
+
+    def __init__(self, live, part):
+        super().__init__(live.plane, live.namespace, f"{COMPONENT}={part}")
+        self.worst = 0
+        self.when = None
+
+    def changed(self):
+        down = sorted(name for name, pod in self.pods.items() if not ready(pod))
         if len(down) > self.worst:
             self.worst, self.when = len(down), ", ".join(down)

@@ -9,12 +9,11 @@ import os
 import pathlib
 import re
 import subprocess
-import threading
 
 import yaml
 
 from .cases import label, load_all
-from .live import PATIENCE, NotYet, ready, wait_until
+from .live import PATIENCE, NotYet, Watch, ready, wait_until
 from .report import Timer
 
 COMPONENTS = {"zookeeper": "zookeeper", "bookie": "bookie", "segment-store": "segment store", "controller": "controller",
@@ -23,32 +22,29 @@ KINDS = "sts,deploy,svc,cm,pdb,sa,pvc,job,role,rolebinding,networkpolicy,secret"
 PLANS = pathlib.Path(__file__).resolve().parent.parent / "plans"
 
 
-class Sampler(threading.Thread):
+class FewestReady(Watch):
     """The lowest number of ready pods of each component while something is going on."""
 
-    def __init__(self, api, namespace):
-        super().__init__(daemon=True)
-        self._api, self._namespace = api, namespace
-        self._over = threading.Event()
-        self.lowest, self.seen = {}, 0
+    def __init__(self, cluster):
+        super().__init__(cluster.plane, cluster.namespace)
+        self.lowest = {}
 
-    def run(self):
-        while not self._over.wait(0.2):
-            counts = dict.fromkeys(COMPONENTS.values(), 0)
-            for pod in self._api.items("v1", "Pod", self._namespace):
-                labels = pod["metadata"].get("labels", {})
-                one = COMPONENTS.get(labels.get("app.kubernetes.io/component", labels.get("component")))
-                if labels.get("kind") == "ZookeeperMember":
-                    one = "zookeeper"
-                if one and ready(pod):
-                    counts[one] += 1
-            for one, number in counts.items():
-                self.lowest[one] = min(number, self.lowest.get(one, number))
-            self.seen += 1
+    def changed(self):
+        counts = dict.fromkeys(COMPONENTS.values(), 0)
+        for pod in filter(ready, self.pods.values()):
+            labels = pod["metadata"].get("labels", {})
+            one = COMPONENTS.get(labels.get("app.kubernetes.io/component", labels.get("component")))
+            if labels.get("kind") == "ZookeeperMember":
+                one = "zookeeper"
+            if one:
+                counts[one] += 1
+        self.lowest = {one: min(number, self.lowest.get(one, number)) for one, number in counts.items()}
 
-    def stop(self):
-        self._over.set()
-        self.join()
+    def shortfalls(self, before, after):
+        """One pod of a component may be missing from the smaller of its two numbers."""
+        promised = {one: min(number, before.get(one, 0)) - 1 for one, number in after.items()}
+        return ["the watch of the pods broke off"] * self.broken + [
+            f"{one}: {self.lowest[one]} ready pods at one time, {least} promised" for one, least in promised.items() if self.lowest[one] < least]
 
 
 def replicas(objects):
@@ -110,18 +106,11 @@ class Cluster:
         script = self.tool("plan", *where, *options, "-o", "script", new)
         before = replicas(load_all(self.tool("render", *old_options(options), old))) if old else {}
         after = load_all(self.tool("render", *new_options(options), new))
-        sampler = Sampler(self.plane.api(), self.namespace)
-        sampler.start()
-        done = self.bash(script)
-        sampler.stop()
+        with FewestReady(self) as watch:
+            done = self.bash(script)
         if done.returncode != 0:
             return [f"the script exits {done.returncode}: {line}" for line in done.stderr.splitlines()[-8:]]
-        failures = self.compare(new, after, new_options(options))
-        for one, number in replicas(after).items():
-            least = min(number, before.get(one, 0)) - 1
-            if sampler.lowest.get(one, 0) < least:
-                failures.append(f"{one}: {sampler.lowest[one]} ready pods at one time, {least} promised ({sampler.seen} looks)")
-        return failures
+        return self.compare(new, after, new_options(options)) + watch.shortfalls(before, replicas(after))
 
     def compare(self, new, objects, options):
         done = subprocess.run([self.pravegagen, "diff", *options, "--live", str(self.snapshot()), str(new)], stdout=subprocess.PIPE,
