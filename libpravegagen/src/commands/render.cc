@@ -169,10 +169,10 @@ CompileResult render_each(const std::vector<Source>& sources, const CompileOptio
   conclude(options, run, result.diagnostics);
   result.objects = rendered_objects(run.graph);
   std::string text;
-  for (std::size_t i = 0; i < run.graph.nodes.size(); ++i) {
+  for (std::size_t i = 0; const Node& node : run.graph.nodes) {
     text.clear();
-    write_part(text, run.graph.nodes[i], format, i == 0);
-    if (!take(result.objects[i], text)) break;
+    write_part(text, node, format, i == 0);
+    if (!take(result.objects[i++], text)) break;
   }
   return result;
 }

@@ -51,9 +51,7 @@ std::vector<int> waves_of(const Graph& graph) {
     last_zone = std::max(last_zone, zone);
     waves.push_back(wave_of_kind(node) + zone);
   }
-  for (std::size_t i = 0; i < waves.size(); ++i) {
-    if (wave_of_kind(graph.nodes[i]) > kBookies) waves[i] += last_zone;
-  }
+  for (auto wave = waves.begin(); const Node& node : graph.nodes) *wave++ += wave_of_kind(node) > kBookies ? last_zone : 0;
   return waves;
 }
 
@@ -108,21 +106,21 @@ bool runs_pods(const Node& node) { return node.role == Role::workload || node.ro
 // them by their namespace.
 void tell_kpt(const Foundations& foundations, const std::vector<int>& waves, Graph& graph) {
   std::map<const Document*, std::map<int, std::string>> pods;
-  for (std::size_t i = 0; i < waves.size(); ++i) {
-    const Node& node = graph.nodes[i];
+  for (auto each = waves.begin(); const Node& node : graph.nodes) {
+    const int wave = *each++;
     const kube::ObjectMeta& metadata = kube::metadata(node.object);
     if (!runs_pods(node) || metadata.namespace_.empty()) continue;
     const std::string_view version = kube::api_version(node.object);
-    pods[node.origin][waves[i]] = concat(
+    pods[node.origin][wave] = concat(
         {version.substr(0, version.find('/')), "/namespaces/", metadata.namespace_, "/", kube::kind(node.object), "/", metadata.name});
   }
-  for (std::size_t i = 0; i < waves.size(); ++i) {
-    Node& node = graph.nodes[i];
+  for (auto each = waves.begin(); Node& node : graph.nodes) {
+    const int wave = *each++;
     if (!runs_pods(node)) continue;
     const std::map<int, std::string>* earlier = &pods[node.origin];
     const auto below = foundations.find(node.origin);
-    if (earlier->lower_bound(waves[i]) == earlier->begin() && below != foundations.end()) earlier = &pods[below->second];
-    const auto next = earlier->lower_bound(waves[i]);
+    if (earlier->lower_bound(wave) == earlier->begin() && below != foundations.end()) earlier = &pods[below->second];
+    const auto next = earlier->lower_bound(wave);
     if (next != earlier->begin()) metadata_of(node.object).annotations.emplace("config.kubernetes.io/depends-on", std::prev(next)->second);
   }
 }
@@ -137,10 +135,10 @@ void add_tool_annotations(const Platform& platform, const Foundations& foundatio
   if (platform.tool == Tool::kubectl) return;
   const std::vector<int> waves = waves_of(graph);
   if (platform.tool == Tool::kpt) return tell_kpt(foundations, waves, graph);
-  for (std::size_t i = 0; i < waves.size(); ++i) {
-    Node& node = graph.nodes[i];
+  for (auto each = waves.begin(); Node& node : graph.nodes) {
+    const int wave = *each++;
     TextMap& annotations = metadata_of(node.object).annotations;
-    if (platform.tool == Tool::argocd) tell_argocd(graph, node, waves[i], annotations);
+    if (platform.tool == Tool::argocd) tell_argocd(graph, node, wave, annotations);
     if (platform.tool == Tool::flux && holds_variable(tree_of(node))) {
       annotations.emplace("kustomize.toolkit.fluxcd.io/substitute", "disabled");
     }

@@ -183,28 +183,29 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
 
 // The length of the name, which tells most apart; name, kind, namespace.
 using Identity = std::tuple<std::size_t, std::string_view, std::string_view, std::string_view>;
-// In order, the earlier one of two that are the same first.
-using Identities = std::vector<std::pair<Identity, const Node*>>;
+// Each with its place in the graph. In order, the earlier one of two that are the same first.
+using Identities = std::vector<std::pair<Identity, std::size_t>>;
 
 Identities identities(const Graph& graph) {
   Identities all;
   all.reserve(graph.nodes.size());
   for (const Node& node : graph.nodes) {
     const kube::ObjectMeta& meta = kube::metadata(node.object);
-    all.push_back({{meta.name.size(), meta.name, kube::kind(node.object), meta.namespace_}, &node});
+    all.push_back({{meta.name.size(), meta.name, kube::kind(node.object), meta.namespace_}, all.size()});
   }
   std::sort(all.begin(), all.end());
   return all;
 }
 
 // Two resources can make the same object: a PravegaCluster and a BookkeeperCluster with unlucky suffixes.
-void audit_unique(const Identities& objects, Mode mode, Diagnostics& diagnostics) {
-  std::set<const Node*> seconds;  // in the graph's order
+void audit_unique(const Graph& graph, const Identities& objects, Mode mode, Diagnostics& diagnostics) {
+  std::set<std::size_t> seconds;
   for (std::size_t i = 1; i < objects.size(); ++i) {
     if (objects[i].first == objects[i - 1].first) seconds.insert(objects[i].second);
   }
-  for (const Node* node : seconds) {
-    Findings findings(*node, mode, diagnostics);
+  for (std::size_t place = 0; const Node& node : graph.nodes) {
+    if (!seconds.contains(place++)) continue;
+    Findings findings(node, mode, diagnostics);
     findings.error(Code::duplicate_in_outcome, {"metadata", "name"}, findings.object_text() + " is made twice in this run",
                    "give the resources different names");
   }
@@ -236,7 +237,7 @@ void audit(const Graph& graph, Mode mode, Diagnostics& diagnostics) {
     before = &node;
   }
   const Identities objects = identities(graph);
-  audit_unique(objects, mode, diagnostics);
+  audit_unique(graph, objects, mode, diagnostics);
   audit_service_names(graph, objects, mode, diagnostics);
 }
 

@@ -1,6 +1,7 @@
 #include "graph/changed_map.h"
 
 #include <algorithm>
+#include <list>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -136,11 +137,11 @@ std::vector<MapProblem> take_object_map(const Value& map, const Document* config
   if (!problems.empty()) return problems;
 
   const Document* some_resource = graph.nodes.front().origin;
-  std::vector<Node> nodes;
-  for (std::size_t i = 0; i < places.size(); ++i) {
-    const auto found = objects.find(places[i]);
+  std::list<Node> nodes;
+  for (auto each = places.begin(); Node& rendered : graph.nodes) {
+    const auto found = objects.find(*each++);
     if (found == objects.end()) continue;
-    Node& node = nodes.emplace_back(std::move(graph.nodes[i]));
+    Node& node = nodes.emplace_back(std::move(rendered));
     if (!(*found->second == tree_of(node))) overlay(*found->second, config, node);
     objects.erase(found);
   }

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <list>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "kubernetes/objects.h"
 
@@ -54,7 +54,7 @@ struct Node {
 };
 
 struct Graph {
-  std::vector<Node> nodes;
+  std::list<Node> nodes;  // a node is large, and is put in order without being moved
 
   template <typename Object>
   void add(Component component, Role role, const Document* origin, Object&& object) {

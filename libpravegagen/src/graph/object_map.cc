@@ -84,12 +84,12 @@ std::vector<ObjectPlace> object_places(const Graph& graph) {
     ++counts[place];
     places.push_back(std::move(place));
   }
-  for (std::size_t i = 0; i < places.size(); ++i) {
-    const Node& node = graph.nodes[i];
+  for (auto each = places.begin(); const Node& node : graph.nodes) {
+    ObjectPlace& place = *each++;
     // Only the sets of a rack-aware cluster are several for another reason, and of these there are two at least.
-    if (!is_per_pod(node) && counts.at(places[i]) == 1) continue;
-    places[i].back() += 's';
-    places[i].push_back(kube::metadata(node.object).name);
+    if (!is_per_pod(node) && counts.at(place) == 1) continue;
+    place.back() += 's';
+    place.push_back(kube::metadata(node.object).name);
   }
   return places;
 }
@@ -98,18 +98,19 @@ Value object_map(const Graph& graph) {
   const std::vector<ObjectPlace> places = object_places(graph);
   Value map = Value(Value::Map());
   std::map<std::string_view, std::size_t> clusters;  // their places among the members
-  for (std::size_t i = 0; i < places.size(); ++i) {
+  for (auto each = places.begin(); const Node& node : graph.nodes) {
+    const ObjectPlace& place = *each++;
     Value* at = &map;
-    auto key = places[i].begin();
+    auto key = place.begin();
     if (*key == kClusters) {
       Value::Map& members = entered(map, *key++).members();
-      const auto [place, is_new] = clusters.emplace(*key, members.size());
+      const auto [cluster, is_new] = clusters.emplace(*key, members.size());
       if (is_new) members.push_back({*key, {}, Value(Value::Map())});
-      at = &members[place->second].value;
+      at = &members[cluster->second].value;
       ++key;
     }
-    for (; key != places[i].end(); ++key) at = &entered(*at, *key);
-    *at = tree_of(graph.nodes[i]);
+    for (; key != place.end(); ++key) at = &entered(*at, *key);
+    *at = tree_of(node);
   }
   return map;
 }
