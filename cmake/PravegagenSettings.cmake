@@ -45,6 +45,8 @@ if(PRAVEGAGEN_SANITIZE)
       -Wno-error=stringop-overflow -Wno-error=stringop-overread)
   endif()
   add_link_options(-fsanitize=${PRAVEGAGEN_SANITIZE})
+  # The sanitizers' tables are megabytes of addresses, which a program without a fixed place fills in at each start.
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")
   if(PRAVEGAGEN_SANITIZE MATCHES "undefined")
     add_compile_options(-fno-sanitize-recover=all)
   endif()

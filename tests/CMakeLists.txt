@@ -9,6 +9,13 @@ set(golden_dir ${PROJECT_SOURCE_DIR}/golden)
 # Of an optimized build the tests are not part: compiling them would take longer than they run.
 add_compile_options($<$<CONFIG:Release>:-O0>)
 
+# Some forty programs have the whole library in them; GNU's linker takes a minute for that.
+find_program(PRAVEGAGEN_LLD ld.lld PATHS /usr/lib/llvm-19/bin)
+if(PRAVEGAGEN_LLD)
+  cmake_path(GET PRAVEGAGEN_LLD PARENT_PATH linkers)
+  add_link_options(-B${linkers} -fuse-ld=lld)
+endif()
+
 # Assertions name their files from the project's root, so that ccache serves a clone in any folder.
 add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 

@@ -167,6 +167,7 @@ class Case:
     domain: str = "cluster.local"
 
 
+FEWER_PODS = ("BookkeeperCluster.spec.replicas=3", "PravegaCluster.spec.pravega.controllerReplicas=1", "PravegaCluster.spec.pravega.segmentStoreReplicas=2")
 ALL = {
     "laptop": Case(laptop, 1),
     "readme": Case(readme),
@@ -184,7 +185,7 @@ ALL = {
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),
     "zone": Case(moves.zone_given_up),
-    "tls": Case(functools.partial(gallery.serves, name="tls")),
+    "tls": Case(functools.partial(gallery.serves, name="tls", settings=FEWER_PODS)),
     "anew": Case(moves.anew, 1, "k8s.test"),
     **{f"gallery-{name}": Case(functools.partial(gallery.endures, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
 }

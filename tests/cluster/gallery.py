@@ -206,7 +206,7 @@ ENTRIES = {
 }
 
 
-def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> Stack:
+def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str, settings: tuple[str, ...] = ()) -> Stack:
     entry, file = ENTRIES[name], FILES / f"{name}.yaml"
     stack = Stack(cluster, NAMESPACE, "pravega-pravega-controller")
     cluster.kubectl("create", "namespace", NAMESPACE)
@@ -218,7 +218,7 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> Stack:
     around.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "long-term-storage"},
                   "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "50Gi"}}}})
     entry.before(around)
-    objects = around.render(*(word for setting in entry.settings for word in ("--set", setting)), file)
+    objects = around.render(*(word for setting in entry.settings + settings for word in ("--set", setting)), file)
     certificates = [one for one in objects if one["kind"] == "Certificate"]
     if certificates:
         signed(around, certificates)

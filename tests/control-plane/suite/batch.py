@@ -5,6 +5,7 @@ compared exactly. All cases go through a few kubectl processes per step, each ca
 """
 import concurrent.futures
 import copy
+import dataclasses
 import http.client
 import json
 import pathlib
@@ -353,13 +354,30 @@ class Attempt:
             self._report.check(name, {"all inputs": [f"{type(fault).__name__}: {fault}"]})
 
 
+def without_repeats(cases):
+    """Each case with the objects that no earlier one has alike: a server judges every object by itself, and most cases differ in few."""
+    seen = set()
+    for case in cases:
+        if case.warnings:  # they are counted over all of its objects
+            yield case
+            continue
+        recorded = {label(o): o for o in case.recorded or ()}
+        keys = [json.dumps([case.level, o, recorded.get(label(o))], sort_keys=True) for o in case.objects]
+        repeated = [o for o, key in zip(case.objects, keys) if key in seen]
+        seen.update(keys)
+        if len(repeated) < len(case.objects):
+            yield dataclasses.replace(case, objects=[o for o in case.objects if o not in repeated],
+                                      recorded=case.recorded and [o for o in case.recorded if label(o) not in map(label, repeated)])
+
+
 def run(plane, report, cases, mode, folder, letters, thorough, pravegagen=None):
     """All batch checks over one list of cases."""
     api = plane.api()
     broken = {c.name: [c.error] for c in cases if c.error}
     if broken:
         report.check(f"render in {mode} mode", broken)
-    cases = [c for c in cases if not c.error]
+    written = [c for c in cases if not c.error and c.text is not None]
+    cases = list(without_repeats(c for c in cases if not c.error))
     if not cases:
         return
     folder = pathlib.Path(folder)
@@ -379,7 +397,6 @@ def run(plane, report, cases, mode, folder, letters, thorough, pravegagen=None):
     if pravegagen:
         attempt("pravegagen diff", own_diff, pravegagen, api, report, first, folder)
     attempt("client-side apply", client_side, plane, api, report, second, thorough)
-    written = [c for c in cases if c.text is not None]
     if written:
         attempt("reading", read_alike, plane, report, written, folder)
     recorded = {c.name: c.recorded for c in cases if c.recorded is not None and c.name not in refused}

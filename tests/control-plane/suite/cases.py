@@ -15,6 +15,7 @@ import yaml
 HERE = pathlib.Path(__file__).resolve().parent.parent
 ROOT = HERE.parent.parent
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+DUMPER = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
 OURS = re.compile(r"(^|\.)pravega\.io/|^pravegagen\.io/")
 
 

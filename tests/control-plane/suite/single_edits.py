@@ -10,7 +10,7 @@ import subprocess
 
 import yaml
 
-from .cases import label, load_all
+from .cases import DUMPER, label, load_all
 from .definitions import abreast, fields, put
 
 TEXTS = ("edited", "8", "20Gi", "/edited", "edited:1", "edited:2181", "0.13.1", "UTC", "edited.example.com", "zone-b")
@@ -125,7 +125,7 @@ class Bench:
         self.counts = {"edits": 0, "that change objects": 0, "refused by the server": 0}
 
     def run(self, command, documents, *options):
-        text = yaml.safe_dump_all(documents, default_flow_style=None)
+        text = yaml.dump_all(documents, Dumper=DUMPER, default_flow_style=None)
         return subprocess.run([self.program, command, "--mode", self.mode, *options, "-"], input=text, stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE, text=True)
 
