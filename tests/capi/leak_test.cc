@@ -13,6 +13,13 @@
 
 namespace {
 
+// Sanitizers keep what is freed, and find the leak of a single call themselves.
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr bool kSanitized = true;
+#else
+constexpr bool kSanitized = false;
+#endif
+
 const std::string kBad =
     "apiVersion: bookkeeper.pravega.io/v1alpha1\nkind: BookkeeperCluster\nmetadata: {name: bk, namespace: s}\n"
     "spec: {replicas: many, bogus: 1}\n";
@@ -39,7 +46,8 @@ long resident_bytes() {
 int main(int argc, char** argv) {
   std::ifstream file(in_project("tests/parity/cases/stack-zk-bk-pravega/input.yaml"), std::ios::binary);
   const std::string stack(std::istreambuf_iterator<char>(file), {});
-  const long count = argc > 1 ? std::atol(argv[1]) : 5000;
+  constexpr long kUsualCount = kSanitized ? 100 : 5000;
+  const long count = argc > 1 ? std::atol(argv[1]) : kUsualCount;
   long before = 0;
   for (long i = 0; i < count; ++i) {
     if (i == count / 2) before = resident_bytes();
@@ -49,11 +57,6 @@ int main(int argc, char** argv) {
   }
   const long growth = resident_bytes() - before;
   std::printf("%ld calls; %ld KiB resident, %ld KiB more than after half of them\n", count, (before + growth) / 1024, growth / 1024);
-  // Sanitizers keep what is freed, and look for leaks themselves.
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  return 0;
-#else
   constexpr long kMostGrowth = 64L * 1024;
-  return before > 0 && growth <= kMostGrowth ? 0 : 1;
-#endif
+  return kSanitized || (before > 0 && growth <= kMostGrowth) ? 0 : 1;
 }

@@ -29,7 +29,7 @@ def wait_until(what: str, limit: float, look: Callable[[], str]) -> float:
     while left := look():
         if time.monotonic() - began > limit:
             raise Failed(f"{what}: not after {limit:.0f} s\n{left}")
-        time.sleep(2)
+        time.sleep(3)
     return time.monotonic() - began
 
 

@@ -111,7 +111,7 @@ def plan_checks(options, report, bin_folder):
     try:
         plane.start()
         with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
-            planning.run(plane, report, options.pravegagen, folder)
+            planning.run(plane, report, options.pravegagen, folder, options.thorough)
     finally:
         plane.stop(options.logs and pathlib.Path(options.logs) / "plans")
 

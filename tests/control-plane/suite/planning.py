@@ -174,12 +174,15 @@ STEPS = (
 )
 
 
-def steps(plane, report, pravegagen, folder):
+def steps(plane, report, pravegagen, folder, thorough):
     base = load_all((PLANS / "base.yaml").read_text())
     cluster = Cluster(plane, pravegagen, "plans", folder)
     state, path = base, cluster.file("state-0", base)
     checked(report, "plan: first installation", lambda: cluster.go(None, path))
     for number, (name, changes) in enumerate(STEPS, 1):
+        if name == "rack awareness" and not thorough:  # it replaces all bookies, as the next one does
+            report.leave_out(f"plan: {name}", "only with --thorough")
+            continue
         state = edited(state, changes)
         old, path = path, cluster.file(f"state-{number}", state)
         if not checked(report, f"plan: {name}", lambda o=old, p=path: cluster.go(o, p) + aftermath(cluster, name)):
@@ -267,9 +270,9 @@ def migration(plane, report, pravegagen, folder):
     checked(report, "plan: from operator mode to hardened mode", whole)
 
 
-def run(plane, report, pravegagen, folder):
+def run(plane, report, pravegagen, folder, thorough):
     try:
-        steps(plane, report, pravegagen, folder)
+        steps(plane, report, pravegagen, folder, thorough)
         migration(plane, report, pravegagen, folder)
     except NotYet as wait:
         report.check("plans", {"stack": [str(wait)]})
