@@ -157,16 +157,21 @@ class GroupPlanner {
       return change.before != nullptr && replicas_of(*change.before) != replicas_of(*change.after);
     });
     if (!group.has_size_job && scaled == group.workloads.end()) return;
-    const std::vector<Action> actions = size_actions(scaled == group.workloads.end() ? *group.workloads.front().after : *scaled->after);
+    const std::vector<Action> actions = scaled == group.workloads.end() ? run_size_job(group.origin) : size_actions(*scaled->after);
     stage.actions.insert(stage.actions.end(), actions.begin(), actions.end());
+  }
+
+  [[nodiscard]] std::vector<Action> run_size_job(const Document* origin) const {
+    std::vector<Action> out;
+    for (const ComparedObject* job : state_.made_of.at(origin)) {
+      if (job->node->role == Role::size_job) kubectl::run_job(*job, std::chrono::minutes(30), out);
+    }
+    return out;
   }
 
   // By the Job that the ensemble has for it, or by a member.
   [[nodiscard]] std::vector<Action> size_actions(const ComparedObject& ensemble) const {
-    std::vector<Action> out;
-    for (const ComparedObject* job : state_.made_of.at(ensemble.node->origin)) {
-      if (job->node->role == Role::size_job) kubectl::run_job(*job, std::chrono::minutes(30), out);
-    }
+    std::vector<Action> out = run_size_job(ensemble.node->origin);
     if (out.empty()) out.push_back(tell_size(ensemble));
     return out;
   }
