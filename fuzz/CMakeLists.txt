@@ -1,6 +1,6 @@
-# libFuzzer targets, by clang: `cmake --preset fuzz`. The seeds are the inputs of golden/ and of tests/parity/cases; fuzz/run
-# collects them. The library is instrumented as a whole, the targets only add the driver.
-foreach(name IN ITEMS reader compile capi overlay)
+# libFuzzer targets, by clang: `cmake --preset fuzz`. fuzz/run collects their seeds. The library is instrumented as a whole, the targets
+# only add the driver.
+foreach(name IN ITEMS reader compile capi overlay live)
   add_executable(fuzz_${name} ${name}_fuzz.cc)
   foreach(layer IN LISTS PRAVEGAGEN_LAYERS)
     if(TARGET pvg_${layer})
