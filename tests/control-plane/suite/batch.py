@@ -365,9 +365,10 @@ def without_repeats(cases):
         keys = [json.dumps([case.level, o, recorded.get(label(o))], sort_keys=True) for o in case.objects]
         repeated = [o for o, key in zip(case.objects, keys) if key in seen]
         seen.update(keys)
-        if len(repeated) < len(case.objects):
-            yield dataclasses.replace(case, objects=[o for o in case.objects if o not in repeated],
-                                      recorded=case.recorded and [o for o in case.recorded if label(o) not in map(label, repeated)])
+        rest = dataclasses.replace(case, objects=[o for o in case.objects if o not in repeated],
+                                   recorded=case.recorded and [o for o in case.recorded if label(o) not in map(label, repeated)])
+        if rest.objects or rest.recorded:
+            yield rest
 
 
 def run(plane, report, cases, mode, folder, letters, thorough, pravegagen=None):
