@@ -1,6 +1,5 @@
 // The actions that read what a cluster or another tool hands over. The bytes are resources, a zero and the objects of a cluster; without a
 // zero they are both. An action answers or names an error, never both and never neither; only fn answers with its errors.
-#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <string>

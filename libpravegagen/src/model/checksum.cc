@@ -2,7 +2,8 @@
 
 #include <bit>
 #include <cstdint>
-#include <cstring>
+
+#include "value/words.h"
 
 namespace pvg {
 
@@ -14,7 +15,7 @@ class Sum {
   // The number of bytes goes first: neighbours must not run together.
   void add(std::string_view text) {
     add(text.size());
-    for (; text.size() >= kWord; text.remove_prefix(kWord)) add(word_at(text.data()));
+    for (; text.size() >= kWord; text.remove_prefix(kWord)) add(little_endian(word_at<std::uint64_t>(text.data())));
     std::uint64_t rest = 0;
     for (const char c : text) rest = rest << 8U | static_cast<unsigned char>(c);
     add(rest);
@@ -34,9 +35,7 @@ class Sum {
     return word ^ word >> 31U;
   }
 
-  static std::uint64_t word_at(const char* bytes) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, bytes, kWord);
+  static std::uint64_t little_endian(std::uint64_t word) {
     return std::endian::native == std::endian::little ? word : __builtin_bswap64(word);
   }
 
