@@ -147,10 +147,15 @@ typedef struct pvg_options {
   size_t accepted_count;           /**< The number of acknowledged findings. */
   const char *const *old_settings; /**< Field overrides for the old inputs in a comparison. NULL if old_setting_count is 0. */
   size_t old_setting_count;        /**< The number of old settings. */
+  /** Components for pvg_plan() to restart: "zookeeper", "bookie", "segment-store" or "controller". NULL if restart_count is 0. */
+  const char *const *restart;
+  size_t restart_count;       /**< The number of components to restart. */
+  const char *const *replace; /**< Names of the pods for pvg_plan() to replace. NULL if replace_count is 0. */
+  size_t replace_count;       /**< The number of pods to replace. */
 } pvg_options;
 
 /** Initializes a pvg_options: `pvg_options options = PVG_OPTIONS_INIT;` */
-#define PVG_OPTIONS_INIT {sizeof(pvg_options), 0, 0, 0, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, 0, NULL, 0, NULL, 0}
+#define PVG_OPTIONS_INIT {sizeof(pvg_options), 0, 0, 0, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, 0, NULL, 0, NULL, 0, NULL, 0, NULL, 0}
 
 /** One rendered object. */
 typedef struct pvg_object {

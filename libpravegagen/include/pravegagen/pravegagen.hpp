@@ -126,6 +126,8 @@ struct Options {
   std::vector<std::string> overlays;      // Overlays to apply after those in the RenderConfig.
   std::vector<std::string> accepted;      // Data-loss findings to acknowledge, each "CODE=KIND/NAME" as plan() reports it.
   std::vector<std::string> old_settings;  // Field overrides for the old inputs in a comparison.
+  std::vector<std::string> restart;       // Components for plan() to restart, such as "segment-store".
+  std::vector<std::string> replace;       // Names of the pods for plan() to replace.
 };
 
 struct Object {
@@ -454,6 +456,12 @@ Result with_options(const Options &options, Call call) {
   const std::vector<const char *> old_settings = pointers_to(options.old_settings);
   given.old_settings = old_settings.data();
   given.old_setting_count = old_settings.size();
+  const std::vector<const char *> restart = pointers_to(options.restart);
+  given.restart = restart.data();
+  given.restart_count = restart.size();
+  const std::vector<const char *> replace = pointers_to(options.replace);
+  given.replace = replace.data();
+  given.replace_count = replace.size();
   OverlayCall overlay{options.overlay, {}, nullptr};
   if (options.overlay) {
     given.overlay = OverlayCall::run;

@@ -325,6 +325,8 @@ Request request_of(CallTexts& texts) {
   request.options.claims = request.given.claims.value_or(false);
   request.options.overlays = value_or_empty(request.given.overlay);
   request.options.accepted = value_or_empty(request.given.accept);
+  request.options.restart = value_or_empty(request.given.restart);
+  request.options.replace = value_or_empty(request.given.replace);
   request.old_settings = value_or_empty(request.given.old_set);
   return request;
 }

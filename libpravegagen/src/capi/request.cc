@@ -80,7 +80,10 @@ pvg_status read_request(const pvg_options *given, Request &request) {
   request.options.unknown_fields = static_cast<pvg::UnknownFields>(known.unknown_fields);
 
   if (const pvg_status status = read_overlays(known, request.options); status != PVG_OK) return status;
-  if (!copy_texts(known.accepted, known.accepted_count, request.options.accepted)) return PVG_BAD_ARGUMENT;
+  const bool has_lists = copy_texts(known.accepted, known.accepted_count, request.options.accepted) &&
+                         copy_texts(known.restart, known.restart_count, request.options.restart) &&
+                         copy_texts(known.replace, known.replace_count, request.options.replace);
+  if (!has_lists) return PVG_BAD_ARGUMENT;
   const auto reaches_format = [&](const Output &output) { return output.format >= known.format; };
   if (known.format < PVG_FORMAT_YAML || std::ranges::none_of(all_outputs(), reaches_format)) return PVG_BAD_ARGUMENT;
   request.format = known.format;

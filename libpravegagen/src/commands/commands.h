@@ -39,6 +39,8 @@ struct CompileOptions {
   OverlayFunction overlay;            // none: overlays are an error
   std::vector<std::string> overlays;  // after those of the RenderConfig
   std::vector<std::string> accepted;  // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
+  std::vector<std::string> restart;   // The components that a plan restarts, such as "segment-store".
+  std::vector<std::string> replace;   // The names of the pods that a plan replaces.
 };
 
 struct RenderedObject {

@@ -189,6 +189,8 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   CompileResult result;
   Run now = compiled(sources, options, result.diagnostics, 0, new_count);
   RolloutInput input;
+  input.restart = options.restart;
+  input.replace = options.replace;
   input.after = compared_objects(now.graph);
   Run was;
   std::vector<ClusterName> replaced;

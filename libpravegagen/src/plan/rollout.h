@@ -3,6 +3,7 @@
 // themselves must not change is spec_change.h's.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "compare/live_objects.h"
@@ -17,6 +18,8 @@ struct RolloutInput {
   std::vector<ComparedObject> done_jobs;  // rendered too; they were there once, and are not missed
   std::vector<ComparedObject> state;      // what a cluster has, as it is (live_state.h)
   std::vector<ClusterName> clusters;      // of the new resources, and those that they replace (bookie_heirs.h)
+  std::vector<std::string> restart;       // The values of --restart.
+  std::vector<std::string> replace;       // The values of --replace.
 };
 
 [[nodiscard]] Stages rollout(const RolloutInput& input);

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import dataclasses
 import functools
+import importlib
 import pathlib
 import time
 from collections.abc import Callable
@@ -167,6 +168,16 @@ class Case:
     domain: str = "cluster.local"
 
 
+def cases_of_modules() -> dict[str, Case]:
+    """Collects the dictionary CASES of each module in this directory. A value is a function, or a pair of a function and a node count."""
+    found: dict[str, Case] = {}
+    for path in sorted(pathlib.Path(__file__).parent.glob("*.py")):
+        if any(line.startswith("CASES") for line in path.read_text().splitlines()):
+            for name, entry in importlib.import_module(path.stem).CASES.items():
+                found[name] = Case(*entry) if isinstance(entry, tuple) else Case(entry)
+    return found
+
+
 FEWER_PODS = ("BookkeeperCluster.spec.replicas=3", "PravegaCluster.spec.pravega.controllerReplicas=1", "PravegaCluster.spec.pravega.segmentStoreReplicas=2")
 ALL = {
     "laptop": Case(laptop, 1),
@@ -188,5 +199,6 @@ ALL = {
     "tls": Case(functools.partial(gallery.serves, name="tls", settings=FEWER_PODS)),
     "anew": Case(moves.anew, 1, "k8s.test"),
     **{f"gallery-{name}": Case(functools.partial(gallery.endures, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
+    **cases_of_modules(),
 }
 DEFAULT = ("readme", "tls")
