@@ -191,6 +191,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   RolloutInput input;
   input.restart = options.restart;
   input.replace = options.replace;
+  input.accepted = options.accepted;
   input.after = compared_objects(now.graph);
   Run was;
   std::vector<ClusterName> replaced;

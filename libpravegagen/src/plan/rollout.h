@@ -20,6 +20,7 @@ struct RolloutInput {
   std::vector<ClusterName> clusters;      // of the new resources, and those that they replace (bookie_heirs.h)
   std::vector<std::string> restart;       // The values of --restart.
   std::vector<std::string> replace;       // The values of --replace.
+  std::vector<std::string> accepted;      // The values of --accept.
 };
 
 [[nodiscard]] Stages rollout(const RolloutInput& input);
