@@ -59,6 +59,7 @@ kube::Deployment deployment(const ControllerModel& model) {
   kube::Deployment out;
   out.metadata = build::metadata(workload.name, workload, workload.labels.object);
   if (!workload.autoscaler) out.replicas = workload.replicas;
+  out.min_ready_seconds = workload.min_ready_seconds;
   out.progress_deadline_seconds = model.progress_deadline_seconds;
   out.revision_history_limit = model.revision_history_limit;
   out.max_surge = model.max_surge;

@@ -2,6 +2,7 @@
 
 #include "kubernetes/encode.h"
 #include "model/labels.h"
+#include "model/placement.h"
 #include "schema/strategic_merge.h"
 
 namespace pvg::build {
@@ -211,8 +212,11 @@ kube::PodTemplate pod(const WorkloadModel& workload) {
 }
 
 void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod) {
-  if (workload.pod_patch.is_null()) return;
-  pod.merged = strategic_merge(kube::pod_template_value(pod), workload.pod_patch, "PodTemplateSpec");
+  if (!workload.pod_patch.is_null()) pod.merged = strategic_merge(kube::pod_template_value(pod), workload.pod_patch, "PodTemplateSpec");
+  if (workload.zone.empty()) return;
+  // The zone is added last, because a patch replaces the list of node selector terms entirely.
+  using placement::object_at;
+  placement::require_zone(workload.zone, pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity"));
 }
 
 kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {
@@ -223,6 +227,7 @@ kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view s
   out.pod_management_policy = workload.pod_management_policy;
   out.update_strategy = workload.update_strategy;
   out.partition = workload.partition;
+  out.min_ready_seconds = workload.min_ready_seconds;
   out.claims_when_deleted = workload.claims_when_deleted;
   out.claims_when_scaled = workload.claims_when_scaled;
   out.selector = workload.labels.selector;
@@ -235,7 +240,8 @@ void add_account(const WorkloadModel& workload, Component component, Graph& grap
   if (!workload.makes_account) return;
   const ServiceAccountModel& account = *workload.makes_account;
   graph.add(component, Role::service_account, workload.origin,
-            kube::ServiceAccount{metadata(account.name, workload, account.labels), account.image_pull_secrets, account.automount_token});
+            kube::ServiceAccount{metadata(account.name, workload, account.labels, account.annotations), account.image_pull_secrets,
+                                 account.automount_token});
 }
 
 kube::ConfigMap config_map(const ConfigModel& config, const WorkloadModel& workload) {

@@ -124,6 +124,7 @@ template <typename Sink>
 void body(Sink& sink, const StatefulSet& set) {
   object(sink, set, kNothing, [&] {
     map(sink, "spec", [&] {
+      integer(sink, "minReadySeconds", set.min_ready_seconds);
       if (!set.claims_when_deleted.empty()) {
         map(sink, "persistentVolumeClaimRetentionPolicy", [&] {
           text(sink, "whenDeleted", set.claims_when_deleted);
@@ -148,6 +149,7 @@ template <typename Sink>
 void body(Sink& sink, const Deployment& deployment) {
   object(sink, deployment, kNothing, [&] {
     map(sink, "spec", [&] {
+      integer(sink, "minReadySeconds", deployment.min_ready_seconds);
       integer(sink, "progressDeadlineSeconds", deployment.progress_deadline_seconds);
       integer(sink, "replicas", deployment.replicas);
       integer(sink, "revisionHistoryLimit", deployment.revision_history_limit);

@@ -224,6 +224,7 @@ struct StatefulSet {
   std::string pod_management_policy;
   std::string update_strategy;
   std::optional<std::int32_t> partition;
+  std::optional<std::int32_t> min_ready_seconds;
   std::string claims_when_deleted;  // persistentVolumeClaimRetentionPolicy
   std::string claims_when_scaled;
   TextMap selector;
@@ -236,6 +237,7 @@ struct Deployment {
   static constexpr std::string_view kKind = "Deployment";
   ObjectMeta metadata;
   std::optional<std::int32_t> replicas;
+  std::optional<std::int32_t> min_ready_seconds;
   std::optional<std::int32_t> progress_deadline_seconds;
   std::optional<std::int32_t> revision_history_limit;
   std::optional<std::int32_t> max_surge;  // of a rolling update; both or neither

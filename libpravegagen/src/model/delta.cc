@@ -167,6 +167,10 @@ constexpr DeltaRow kRows[] = {
     {"D40", "ConfigMap", "data/AWS_ACCESS_KEY_ID|data/AWS_SECRET_ACCESS_KEY",
      "reads the credential variables of custom long-term storage, recognized by their names, from a Secret",
      "ConfigMaps are not confidential", kImages, "0.1"},
+    {"D41", "StatefulSet", "spec/minReadySeconds",
+     "makes a rollout wait after each restarted server becomes ready; for bookies and segment stores, this requires Kubernetes 1.34 or "
+     "later",
+     "a server is ready before its clients have reconnected and before it has taken over its share of the work", kApi, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

@@ -101,6 +101,7 @@ struct EnvModel {
 struct ServiceAccountModel {
   std::string name;
   TextMap labels;
+  TextMap annotations;
   Value image_pull_secrets;
   std::optional<bool> automount_token;
 };
@@ -218,7 +219,8 @@ struct WorkloadModel {
   std::string update_strategy;  // of a StatefulSet
   std::string pod_management_policy;
   std::optional<std::int32_t> partition;
-  std::string claims_when_deleted;  // empty: the API server's default
+  std::optional<std::int32_t> min_ready_seconds;  // A rollout waits this long after each pod becomes ready.
+  std::string claims_when_deleted;                // empty: the API server's default
   std::string claims_when_scaled;
   std::string service_account;
   std::optional<ServiceAccountModel> makes_account;  // else the account is the user's, or the namespace's own
@@ -242,7 +244,8 @@ struct WorkloadModel {
   std::optional<NetworkPolicyModel> network_policy;
   std::optional<CertificateModel> certificate;
   PodPassThrough pass_through;
-  Value pod_patch;  // the user's partial pod template; null: none
+  Value pod_patch;   // the user's partial pod template; null: none
+  std::string zone;  // If set, the pods run only in this zone, in addition to the user's node affinity.
 };
 
 // The replicas that are there at all times.

@@ -1,5 +1,7 @@
 #include "model/placement.h"
 
+#include <algorithm>
+
 namespace pvg::placement {
 
 namespace {
@@ -22,6 +24,28 @@ Value apart_on_hosts(const Value& selector, bool required) {
                               : Value::map({{"preferredDuringSchedulingIgnoredDuringExecution",
                                              Value::list({Value::map({{"podAffinityTerm", term}, {"weight", kPreferredWeight}})})}});
   return Value::map({{"podAntiAffinity", rule}});
+}
+
+Value& object_at(Value& object, std::string_view member) {
+  if (!at(object, member).is_map()) object.set(member, Value(Value::Map()));
+  return *object.find(member);
+}
+
+void require_zone(std::string_view zone, Value& affinity) {
+  const Value in_zone = Value::map({{"key", kZone}, {"operator", "In"}, {"values", Value::list({zone})}});
+  Value& required = object_at(object_at(affinity, "nodeAffinity"), "requiredDuringSchedulingIgnoredDuringExecution");
+  Value::List terms = items(at(required, "nodeSelectorTerms"));
+  // An empty term matches no node, so it stays empty. With the zone added, it would match nodes that the other terms exclude.
+  const auto is_empty = [](const Value& term) { return at(term, "matchExpressions").empty() && at(term, "matchFields").empty(); };
+  const bool has_terms = !std::all_of(terms.begin(), terms.end(), is_empty);
+  if (!has_terms) terms = {Value(Value::Map())};
+  for (Value& term : terms) {
+    if (has_terms && is_empty(term)) continue;
+    Value::List expressions = items(at(term, "matchExpressions"));
+    expressions.push_back(in_zone);
+    term.set("matchExpressions", Value(std::move(expressions)));
+  }
+  required.set("nodeSelectorTerms", Value(std::move(terms)));
 }
 
 Value spread(std::string_view topology_key, Binding binding, const Value& selector) {

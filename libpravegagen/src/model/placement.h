@@ -15,6 +15,12 @@ namespace pvg::placement {
 // No two pods on one host; only a preference when the declared nodes are fewer than the replicas.
 [[nodiscard]] Value apart_on_hosts(const Value& selector, bool required);
 
+// Restricts an affinity to the nodes of one zone. Node selector terms are ORed, so the zone is added to each term.
+void require_zone(std::string_view zone, Value& affinity);
+
+// The member of an object. If the member is not an object, it is replaced with an empty one.
+[[nodiscard]] Value& object_at(Value& object, std::string_view member);
+
 enum class Binding : std::uint8_t { must, should };
 
 // One topology spread constraint with a skew of one. One that must hold honours taints, so that a lost node or zone does not

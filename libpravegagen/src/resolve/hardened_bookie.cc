@@ -37,6 +37,9 @@ constexpr std::string_view kHttpPortName = "http";
 constexpr std::string_view kConfigPath = "/opt/bookkeeper/conf";
 constexpr std::string_view kPreparePath = "/conf";
 constexpr std::int64_t kBookieGraceSeconds = 120;
+// A recreated bookie has a new IP address, and the JVM of a client caches the old one for 30 seconds. The start and the first readiness
+// probe take part of that time, and this wait covers the rest.
+constexpr std::int32_t kBookieRejoinSeconds = 20;
 constexpr hardened::Timing kBookieLiveness = {0, 15, 5, 4};
 constexpr hardened::Timing kBookieReadiness = {0, 10, 5, 3};
 
@@ -198,6 +201,7 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
   const std::string& account = value_or_empty(spec.service_account_name);
   hardened::harden_pod(platform, account.empty() ? names::bookie(resource.name) : account, !account.empty(), workload);
   workload.pod_management_policy = "Parallel";  // a bad revision can be replaced by a good one without help
+  workload.min_ready_seconds = kBookieRejoinSeconds;
   workload.termination_grace_period_seconds = kBookieGraceSeconds;
   workload.priority_class = platform.bookie_priority;
   workload.pod_annotations = value_or_empty(spec.annotations);

@@ -14,7 +14,6 @@ namespace {
 constexpr std::string_view kVolume = "topology";
 constexpr std::string_view kPath = "/etc/pravega-topology";
 constexpr std::string_view kFile = "topology.sh";
-constexpr std::string_view kZoneLabel = "topology.kubernetes.io/zone";
 constexpr std::string_view kSetLabel = "pravegagen.io/zone";
 constexpr std::int32_t kExecutable = 0755;
 
@@ -24,14 +23,6 @@ std::string script_path() { return std::string(kPath) + "/" + std::string(kFile)
 
 // Entries must lie in two zones, or in all copies' zones where there are fewer copies than that.
 std::string fewest_racks(const BookkeeperResource& resource) { return std::to_string(std::min<std::size_t>(2, zones_of(resource).size())); }
-
-// Only nodes of the zone, beside what else the affinity says.
-void bind_to_zone(const std::string& zone, Value& affinity) {
-  const Value term = Value::map(
-      {{"matchExpressions", Value::list({Value::map({{"key", kZoneLabel}, {"operator", "In"}, {"values", Value::list({Value(zone)})}})})}});
-  affinity.set("nodeAffinity",
-               Value::map({{"requiredDuringSchedulingIgnoredDuringExecution", Value::map({{"nodeSelectorTerms", Value::list({term})}})}}));
-}
 
 }  // namespace
 
@@ -79,7 +70,7 @@ std::vector<BookieModel> split_by_zone(const BookkeeperResource& resource, const
     workload.replicas = all.workload.replicas / count + (i < all.workload.replicas % count ? 1 : 0);
     for (TextMap* labels : {&workload.labels.selector, &workload.labels.pod}) labels->set(kSetLabel, zone);
     workload.pass_through.topology_spread_constraints = Value();
-    bind_to_zone(zone, workload.pass_through.affinity);
+    workload.zone = zone;
     set.shares_objects = i > 0;
     if (i > 0) workload.certificate.reset();
     out.push_back(std::move(set));

@@ -24,6 +24,9 @@ namespace {
 
 constexpr std::string_view kSegmentStoreComponent = "segment-store";
 constexpr std::int64_t kSegmentStoreGraceSeconds = 120;
+// A ready segment store has no segment containers yet. The controller waits 10 seconds before it reassigns them (SegmentMonitorLeader),
+// and the segment store reads the assignment every 10 seconds (ZKSegmentContainerMonitor).
+constexpr std::int32_t kSegmentStoreRejoinSeconds = 20;
 constexpr std::string_view kCacheOption = "pravegaservice.cache.size.max";
 
 ComponentLabels segment_store_labels(const PravegaResource& resource, const Platform& platform) {
@@ -79,6 +82,7 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   workload.claims_when_deleted.clear();  // it has no claims of its own
   workload.claims_when_scaled.clear();
   workload.pod_management_policy = "Parallel";
+  workload.min_ready_seconds = kSegmentStoreRejoinSeconds;
   workload.termination_grace_period_seconds = kSegmentStoreGraceSeconds;
   workload.priority_class = platform.segment_store_priority;
   workload.pod_annotations = value_or_empty(pravega.segment_store_pod_annotations);

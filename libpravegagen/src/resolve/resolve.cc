@@ -20,6 +20,27 @@ Model resolve_operators(const Program& program) {
   return model;
 }
 
+void annotate_account(const std::optional<TextMap>& annotations, WorkloadModel& workload) {
+  if (annotations && workload.makes_account) workload.makes_account->annotations = *annotations;
+}
+
+// Like zookeeper-operator, hardened mode creates the ServiceAccount that a ZookeeperCluster specifies. Other pods may use it too, so
+// it keeps the Kubernetes default for automountServiceAccountToken. Components that share a ServiceAccount get only one object.
+void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, WorkloadModel& workload) {
+  if (workload.makes_account || workload.service_account == "default" || !pod.create_service_account.value_or(true)) return;
+  const auto creates_it = [&](const WorkloadModel& other) {
+    return other.makes_account && other.service_account == workload.service_account && other.namespace_ == workload.namespace_;
+  };
+  if (std::ranges::any_of(model.zookeeper, creates_it, &ZookeeperModel::workload) ||
+      std::ranges::any_of(model.bookkeeper, creates_it, &BookieModel::workload)) {
+    return;
+  }
+  for (const PravegaModel& pravega : model.pravega) {
+    if (creates_it(pravega.controller.workload) || creates_it(pravega.segment_store.workload)) return;
+  }
+  workload.makes_account = ServiceAccountModel{workload.service_account, workload.labels.object, {}, {}, {}};
+}
+
 Model resolve_hardened(const Program& program, const Links& links, const Platform& platform) {
   Model model;
   for (const ZookeeperResource& resource : program.zookeeper) {
@@ -27,11 +48,20 @@ Model resolve_hardened(const Program& program, const Links& links, const Platfor
   }
   for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
     for (BookieModel& set : harden_bookkeeper(program.bookkeeper[i], links.bookkeeper[i], program, platform)) {
+      annotate_account(program.bookkeeper[i].spec.service_account_annotations, set.workload);
       model.bookkeeper.push_back(std::move(set));
     }
   }
   for (std::size_t i = 0; i < program.pravega.size(); ++i) {
     model.pravega.push_back(harden_pravega(program.pravega[i], links.pravega[i], platform));
+    const PravegaSpec& pravega = value_or_empty(program.pravega[i].spec.pravega);
+    annotate_account(pravega.controller_service_account_annotations, model.pravega[i].controller.workload);
+    annotate_account(pravega.segment_store_service_account_annotations, model.pravega[i].segment_store.workload);
+  }
+  for (std::size_t i = 0; i < program.zookeeper.size(); ++i) {
+    const ZookeeperPodPolicy& pod = value_or_empty(program.zookeeper[i].spec.pod);
+    add_named_account(pod, model, model.zookeeper[i].workload);
+    annotate_account(pod.service_account_annotations, model.zookeeper[i].workload);
   }
   if (platform.network_policies) resolve_network(program, links, platform, model);
   model.monitoring = resolve_monitoring(program, links, platform, model);

@@ -46,6 +46,7 @@ struct BookkeeperClusterSpec {
   std::optional<BookkeeperStorage> storage;
   std::optional<bool> auto_recovery;
   std::optional<std::string> service_account_name;
+  std::optional<TextMap> service_account_annotations;
   std::optional<Probes> probes;
   std::optional<Value> resources;  // ResourceRequirements
   std::optional<TextMap> options;

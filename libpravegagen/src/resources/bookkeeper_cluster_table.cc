@@ -161,6 +161,9 @@ const Table& table_of<BookkeeperClusterSpec>() {
                                           .format = Format::object_name,
                                           .zero_is_unset = true,
                                           .omit_zero = true}),
+      field<&Spec::service_account_annotations>(
+          "serviceAccountAnnotations",
+          {.doc = "Annotations for the bookies' generated ServiceAccount. Ignored if you set `serviceAccountName`.", .extension = true}),
       field<&Spec::probes>("probes",
                            {.doc = "Timing of the bookies' readiness and liveness probes.\n"
                                    "In operator mode the defaults are: readiness probe after 20s, every 10s, timeout 5s, failure threshold "
@@ -214,8 +217,8 @@ const Table& table_of<BookkeeperClusterSpec>() {
       field<&Spec::affinity>(
           "affinity",
           {.doc = "Affinity rules for the bookie pods. Setting this field, even to `{}`, replaces the default, so include your own "
-                  "`podAntiAffinity`. To select a node pool and keep the default, use `podTemplate.spec.nodeSelector`. With "
-                  "`rackAwareness`, your `nodeAffinity` is discarded, and each StatefulSet gets a node affinity for its zone.\n"
+                  "`podAntiAffinity`. To add rules and keep the default, use `podTemplate.spec.affinity`. With "
+                  "`rackAwareness`, the nodes must match your `nodeAffinity` and be in the zone of the StatefulSet.\n"
                   "In operator mode the default anti-affinity is always preferred, not required.",
            .kubernetes = "Affinity",
            .default_note = "required pod anti-affinity, one bookie per node (preferred if RenderConfig `nodes` is less than `replicas`)",

@@ -150,6 +150,8 @@ struct PravegaSpec {
   std::optional<MetricsSpec> metrics;
   std::optional<Value> controller_pod_template;     // partial PodTemplateSpec
   std::optional<Value> segment_store_pod_template;  // partial PodTemplateSpec
+  std::optional<TextMap> controller_service_account_annotations;
+  std::optional<TextMap> segment_store_service_account_annotations;
 };
 
 struct PravegaClusterSpec {

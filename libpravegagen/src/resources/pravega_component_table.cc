@@ -352,6 +352,14 @@ const Table& table_of<PravegaSpec>() {
                   "`pravega-segmentstore`. You cannot override selector labels.",
            .kubernetes = "partial PodTemplateSpec",
            .extension = true}),
+      field<&Spec::controller_service_account_annotations>(
+          "controllerServiceAccountAnnotations",
+          {.doc = "Annotations for the controllers' generated ServiceAccount. Ignored if you set `controllerServiceAccountName`.",
+           .extension = true}),
+      field<&Spec::segment_store_service_account_annotations>(
+          "segmentStoreServiceAccountAnnotations",
+          {.doc = "Annotations for the segment stores' generated ServiceAccount. Ignored if you set `segmentStoreServiceAccountName`.",
+           .extension = true}),
   };
   static constexpr Table kTable{"PravegaSpec", kFields, "Settings of the Pravega controllers and segment stores.", kPravegaHints};
   return kTable;

@@ -17,6 +17,7 @@ struct ZookeeperImage {
   std::optional<std::string> repository;
   std::optional<std::string> tag;
   std::optional<std::string> pull_policy;
+  std::optional<std::string> distribution;
 };
 
 struct ZookeeperPodPolicy {
@@ -32,6 +33,8 @@ struct ZookeeperPodPolicy {
   std::optional<std::int64_t> termination_grace_period_seconds;
   std::optional<std::string> service_account_name;
   std::optional<Value> image_pull_secrets;  // []LocalObjectReference
+  std::optional<bool> create_service_account;
+  std::optional<TextMap> service_account_annotations;
 };
 
 struct ZookeeperAdminServerService {

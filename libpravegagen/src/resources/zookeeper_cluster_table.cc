@@ -29,6 +29,12 @@ const Table& table_of<ZookeeperImage>() {
                                                          .choices = "Always|Never|IfNotPresent",
                                                          .zero_is_unset = true,
                                                          .omit_zero = true}),
+      field<&ZookeeperImage::distribution>(
+          "distribution", {.doc = "The public image that your image is a copy or a rebuild of: `pravega` for `pravega/zookeeper`, or "
+                                  "`official` for the official `zookeeper` image. The two need different start commands and probes.",
+                           .default_note = "inferred from the repository and the tag",
+                           .choices = "pravega|official",
+                           .extension = true}),
   };
   static constexpr NameHint kHints[] = {{"imageSpec", "move repository, tag and pullPolicy directly under image"}};
   static constexpr Table kTable{"ContainerImage", kFields, "Container image of the ZooKeeper servers.", kHints};
@@ -95,9 +101,8 @@ const Table& table_of<ZookeeperPodPolicy>() {
                                             .zero_is_unset = true,
                                             .omit_zero = true}),
       field<&Pod::service_account_name>("serviceAccountName",
-                                        {.doc = "Name of an existing ServiceAccount for the ZooKeeper pods.\n"
-                                                "In operator mode, any name other than `default` adds that ServiceAccount to the "
-                                                "manifests. If it already exists, applying the manifests updates it.",
+                                        {.doc = "Name of the ServiceAccount of the ZooKeeper pods. pravegagen generates it, unless the "
+                                                "name is `default` or you set `createServiceAccount: false`.",
                                          .operator_default = "default",
                                          .hardened_default = kNoDefault,
                                          .default_note = "pravegagen creates a dedicated ServiceAccount, `<cluster-name>-zookeeper`",
@@ -110,6 +115,15 @@ const Table& table_of<ZookeeperPodPolicy>() {
                   "In operator mode they are added only to the generated ServiceAccount, so you must also set `serviceAccountName`.",
            .kubernetes = "[]LocalObjectReference",
            .omit_zero = true}),
+      field<&Pod::create_service_account>(
+          "createServiceAccount",
+          {.doc =
+               "Generates the ServiceAccount in `serviceAccountName`. Set this field to false if you manage that ServiceAccount yourself.",
+           .hardened_default = "true",
+           .extension = true}),
+      field<&Pod::service_account_annotations>(
+          "serviceAccountAnnotations",
+          {.doc = "Annotations for the generated ServiceAccount of the ZooKeeper pods. Ignored if none is generated.", .extension = true}),
   };
   static constexpr Table kTable{"PodPolicy", kFields, "Settings of the ZooKeeper pods."};
   return kTable;

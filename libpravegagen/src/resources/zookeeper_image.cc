@@ -15,6 +15,7 @@ bool is_official_zookeeper(std::string_view repository, std::string_view tag) {
 
 bool is_official_zookeeper(const ZookeeperClusterSpec& spec) {
   const ZookeeperImage& image = value_or_empty(spec.image);
+  if (image.distribution) return *image.distribution == "official";
   return is_official_zookeeper(value_or_empty(image.repository), value_or_empty(image.tag));
 }
 

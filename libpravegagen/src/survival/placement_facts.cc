@@ -52,19 +52,28 @@ bool is_even(const Value& spec, const Value& labels, std::string_view topology_k
   });
 }
 
-// Terms are alternatives, so it takes one alone.
-std::string only_zone(const Value& spec) {
-  const Value& selected = at(spec, {"nodeSelector", kZone});
-  if (selected.is_string()) return selected.string();
-  const Value::List& terms = items(at(spec, {"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}));
-  if (terms.size() != 1) return {};
-  for (const Value& expression : items(at(terms.front(), "matchExpressions"))) {
+std::string zone_of_term(const Value& term) {
+  for (const Value& expression : items(at(term, "matchExpressions"))) {
     const Value::List& values = items(at(expression, "values"));
     if (expression.text_at("key") == kZone && expression.text_at("operator") == "In" && values.size() == 1 && values.front().is_string()) {
       return values.front().string();
     }
   }
   return {};
+}
+
+// Node selector terms are ORed, so all of them must require the same zone. An empty term matches no node.
+std::string only_zone(const Value& spec) {
+  const Value& selected = at(spec, {"nodeSelector", kZone});
+  if (selected.is_string()) return selected.string();
+  std::string zone;
+  for (const Value& term : items(at(spec, {"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}))) {
+    if (at(term, "matchExpressions").empty() && at(term, "matchFields").empty()) continue;
+    const std::string own = zone_of_term(term);
+    if (own.empty() || (!zone.empty() && own != zone)) return {};
+    zone = own;
+  }
+  return zone;
 }
 
 }  // namespace
