@@ -89,6 +89,7 @@ std::string_view operation_text(Operation operation) {
     case Operation::remove_broken_pods: return "deleteBrokenPods";
     case Operation::skip_if_gone: return "skipIfGone";
     case Operation::wait: return "wait";
+    case Operation::restart: return "restart";
   }
   return {};
 }

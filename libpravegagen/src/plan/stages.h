@@ -41,6 +41,7 @@ enum class Operation : std::uint8_t {
   remove_broken_pods,
   wait,
   skip_if_gone,
+  restart,
 };
 [[nodiscard]] std::string_view operation_text(Operation operation);  // "replacePods"
 
