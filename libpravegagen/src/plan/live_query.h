@@ -1,0 +1,54 @@
+// Decides which live objects a plan needs, and what it means when the cluster has none of them or when an operator owns them.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "compare/object_difference.h"
+#include "plan/stages.h"
+
+namespace pvg {
+
+struct ListedKind {
+  std::string_view api_version;
+  std::string_view kind;
+  std::string_view short_name;  // The name that kubectl accepts.
+};
+
+// A plan needs all objects of these kinds, because it deletes those that are no longer rendered. Do not filter them by label: the objects
+// of the upstream operators have different labels, and would then look like a first installation. The ClusterRole `view` can list them.
+inline constexpr auto kListedKinds = std::to_array<ListedKind>({
+    {"apps/v1", "StatefulSet", "sts"},
+    {"apps/v1", "Deployment", "deploy"},
+    {"v1", "Service", "svc"},
+    {"v1", "ConfigMap", "cm"},
+    {"policy/v1", "PodDisruptionBudget", "pdb"},
+    {"v1", "ServiceAccount", "sa"},
+    {"v1", "PersistentVolumeClaim", "pvc"},
+    {"batch/v1", "Job", "job"},
+    {"networking.k8s.io/v1", "NetworkPolicy", "netpol"},
+    {"autoscaling/v2", "HorizontalPodAutoscaler", "hpa"},
+});
+
+// The objects to read from one namespace.
+struct LiveQuery {
+  std::string namespace_;                    // Empty for cluster-scoped objects and for the client's default namespace.
+  bool lists = false;                        // Whether to list all objects of kListedKinds.
+  std::vector<const ComparedObject*> named;  // Rendered objects of other kinds. Reading them by name avoids reading unrelated Secrets.
+};
+
+// Returns queries that cover every rendered object, sorted by namespace. The objects' trees are not used.
+[[nodiscard]] std::vector<LiveQuery> live_queries(const std::vector<ComparedObject>& rendered);
+
+// Handles a live state without any object of the input's clusters. That is a first installation, which gets a note. It is an error if the
+// state was read from other namespaces than those of the input, because the clusters might then exist.
+void check_first_installation(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& state, Stages& stages,
+                              Diagnostics& diagnostics);
+
+// Returns the custom resource, such as "ZookeeperCluster/zk", through which an upstream operator owns one of the rendered workloads.
+// Returns an empty string if there is none. The rendered objects' trees are not used.
+[[nodiscard]] std::string operator_owner(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
+
+}  // namespace pvg
