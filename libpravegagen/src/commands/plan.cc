@@ -12,6 +12,7 @@
 #include "compare/spec_change.h"
 #include "model/security.h"
 #include "plan/bookie_heirs.h"
+#include "plan/restart.h"
 #include "plan/rollout.h"
 #include "plan/scale_advice.h"
 #include "plan/server_change.h"
@@ -234,6 +235,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
     if (!problems.has_errors()) check_resources(was, now, !replaced.empty(), stages, result.diagnostics);
     check_ledger_owner(input.before, input.after, stages);
   }
+  if (!result.diagnostics.has_errors()) check_restart(input, result.diagnostics);
   input.clusters = cluster_names(now.program);
   std::move(replaced.begin(), replaced.end(), std::back_inserter(input.clusters));
   if (!result.diagnostics.has_errors()) {

@@ -12,8 +12,9 @@
 #include "compare/workload_change.h"
 #include "graph/images.h"
 #include "plan/expectation.h"
+#include "plan/gates.h"
 #include "plan/kubectl.h"
-#include "plan/server_change.h"
+#include "plan/restart.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
 #include "resources/bookkeeper_image.h"
@@ -42,11 +43,6 @@ bool names_apache_bookkeeper(const std::string& image) {
 std::string_view ledger_directories(const ComparedObject& config) {
   const Value* directories = member_at(config.tree, "data.BK_ledgerDirectories");
   return directories == nullptr ? kLedgerDirectories.default_path : std::string_view(directories->string());
-}
-
-bool changes_field(const ObjectDifference& difference, std::string_view top) {
-  return std::any_of(difference.fields.begin(), difference.fields.end(),
-                     [&](const FieldChange& field) { return is_at_or_below(field.path, top); });
 }
 
 // Whether the server keeps a field of it that is another one now.
@@ -98,18 +94,24 @@ class GroupPlanner {
     Stage first;
     first.component = component_text(group.component);
     add_supports(group, first);
+    bool is_reissued = false;
+    for (const Change& change : group.supports) is_reissued = await_certificate(change, state_, first) || is_reissued;
     if (group.workloads.empty()) {
       if (first.actions.empty()) return;
-      first.title = supports_title(group);
+      first.title = is_reissued ? "Reissue the certificate of " + group_title(group.component, *group.origin) : supports_title(group);
+      if (is_reissued) first.rollback.clear();  // Restoring the Certificate would not restart the servers.
       state_.out.stages.push_back(std::move(first));
       return;
     }
+    const bool expands = has_more_directories(group);
+    if (expands) allow_expansion(group, first);
     for (const Change& workload : group.workloads) {
       Stage stage = std::move(first);
       first = Stage();
       first.component = component_text(group.component);
       add_workload(group, workload, std::move(stage));
     }
+    if (expands) forbid_expansion(group);
   }
 
   void add_left_claims(const ComparedObject& ensemble, std::int64_t members) {
@@ -283,9 +285,7 @@ class GroupPlanner {
     if (group.component == Component::bookie && !what.kept_claims.empty()) {
       stage.notes.push_back("To replace the existing PVCs, " + std::string(kNewBookies) + ".");
     }
-    note_clients(after, stage);
-    const bool expands = what.pods && has_more_directories(group);
-    if (expands) allow_expansion(group, stage);
+    note_clients(change.clients, stage);
     grow_claims(after, what, stage);
     if (what.recreate) take_down(after, what, stage);
     const std::optional<std::int64_t> replicas = is_stepwise ? what.replicas_before : what.replicas_after;
@@ -306,16 +306,15 @@ class GroupPlanner {
       stage.rollback.clear();
     }
     state_.out.stages.push_back(std::move(stage));
-    if (expands) forbid_expansion(group);
   }
 
-  void note_clients(const ComparedObject& workload, Stage& stage) const {
-    std::string note = client_change(state_.before, state_.after, state_.live, workload).note;
+  void note_clients(const ClientEffect& effect, Stage& stage) const {
+    const std::string& note = effect.note;
     if (note.empty()) return;
-    stage.risk = std::max(stage.risk, Risk::disruptive);
+    stage.risk = std::max(stage.risk, effect.risk);
     const std::vector<Stage>& stages = state_.out.stages;
     const bool is_said = !stages.empty() && std::count(stages.back().notes.begin(), stages.back().notes.end(), note) > 0;
-    if (!is_said) stage.notes.push_back(std::move(note));
+    if (!is_said) stage.notes.push_back(note);
   }
 
   // A pod that is replaced while another one is missing is one too many.
@@ -324,12 +323,14 @@ class GroupPlanner {
     if (const std::string state = state_.live.unsettled(*change.after); !state.empty()) {
       stage.notes.push_back("The previous rollout has not finished: " + state + ".");
     }
-    std::vector<Action> first = {kubectl::none_missing(*change.after, *what.replicas_before)};
-    if (group.component == Component::bookie && !state_.live.is_between_revisions(*change.after)) {
-      see_copies(*change.before, first);
-      forget_copies(*change.before, stage.actions);
-    }
-    stage.actions.insert(stage.actions.begin(), std::make_move_iterator(first.begin()), std::make_move_iterator(first.end()));
+    // The Job reads the ConfigMap, so it needs the new pod template if an earlier stage or an interrupted plan has updated that.
+    const auto checksum = [](const ComparedObject* set) {
+      return at(set->tree, {"spec", "template", "metadata", "annotations"}).text_at("pravegagen.io/checksum");
+    };
+    const bool updates_config = &change == &group.workloads.front() &&
+                                std::ranges::any_of(group.supports, [](const Change& one) { return one.after->kind == "ConfigMap"; });
+    const bool has_new_config = !updates_config && checksum(change.before) != checksum(change.after);
+    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, *what.replicas_before, state_, stage);
   }
 
   // An autoscaler counts the pods where there is no number; it must not count on when there is one again.
@@ -374,7 +375,10 @@ class GroupPlanner {
     if (config == nullptr) return;
     stage.notes.push_back(
         "BK_allowStorageExpansion is enabled temporarily, so that the bookies accept their new ledger directories when they restart.");
-    stage.actions.push_back(kubectl::change(*config, with(*config, "data.BK_allowStorageExpansion", "true")));
+    for (Action& action : stage.actions) {
+      if (action.step.kind != config->kind || action.step.name != config->name) continue;
+      action = kubectl::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
+    }
   }
   void forbid_expansion(const Group& group) {
     const ComparedObject* config = first_of(group, is_bookie_config);
@@ -433,6 +437,11 @@ class GroupPlanner {
 };
 
 }  // namespace
+
+bool changes_field(const ObjectDifference& difference, std::string_view top) {
+  return std::any_of(difference.fields.begin(), difference.fields.end(),
+                     [&](const FieldChange& field) { return is_at_or_below(field.path, top); });
+}
 
 std::string group_title(Component component, const Document& origin) {
   return concat({"the ", component_title(component), " of \"", metadata_text(origin.root, "name"), "\""});

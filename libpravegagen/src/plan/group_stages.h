@@ -10,6 +10,7 @@
 
 #include "compare/object_difference.h"
 #include "plan/bookie_removal.h"
+#include "plan/dependencies.h"
 #include "plan/live_state.h"
 #include "plan/stages.h"
 
@@ -20,16 +21,24 @@ struct Change {
   const ObjectDifference* difference;
   const ComparedObject* before;  // nullptr: new
   const ComparedObject* after;
+  ClientEffect clients = {};  // Only for a workload.
 };
 
 // What one resource makes of one component.
 struct Group {
   Component component;
-  Component turn;  // with whom it comes
   const Document* origin;
   std::vector<Change> supports;
   bool has_size_job = false;
   std::vector<Change> workloads;
+  bool follows_clients = false;  // The group is applied after the components that connect to it (dependencies.h).
+};
+
+// A restart of pods whose template does not change (restart.h).
+struct Restart {
+  std::string reason = {};  // The end of the stage title.
+  Risk risk = Risk::rolling;
+  std::vector<const ComparedObject*> certificates = {};  // The Certificates that the pods must load.
 };
 
 // What a plan is made from and what has come of it so far.
@@ -42,9 +51,16 @@ struct RolloutState {
   std::vector<const ComparedObject*> gone;                                // old objects that are not made any more
   std::vector<BookieRemoval> removals;                                    // for the end
   Stages out;
+  std::map<const ComparedObject*, Change> changes = {};          // All changes, by their rendered object.
+  std::multimap<std::string, const ComparedObject*> peers = {};  // Rendered and departing StatefulSets, by peer_key (gates.h).
+  std::map<const ComparedObject*, Restart> restarts = {};        // By rendered workload.
+  std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
 
   void block(Risk risk, Code code, const ComparedObject& object, std::string message, std::string hint);
 };
+
+// Whether the field, or a field below it, differs.
+[[nodiscard]] bool changes_field(const ObjectDifference& difference, std::string_view top);
 
 [[nodiscard]] std::string group_title(Component component, const Document& origin);  // the bookies of "bk"
 

@@ -89,6 +89,13 @@ bool LiveState::is_between_revisions(const ComparedObject& workload) const {
   return live->tree.find("status") != nullptr && pods.fresh < pods.wanted;
 }
 
+bool LiveState::is_stalled(const ComparedObject& workload) const {
+  const ComparedObject* live = find(workload);
+  if (live == nullptr || live->tree.find("status") == nullptr) return false;
+  const Pods pods = pods_of(*live);
+  return pods.ready < pods.wanted && (pods.ready == 0 || is_between_revisions(workload));
+}
+
 // The operators' resource says it; else that there are pods of the revision before.
 bool LiveState::is_way_back(const ComparedObject& workload, std::string_view version) const {
   Document resource;

@@ -24,6 +24,8 @@ class LiveState {
   [[nodiscard]] std::string unsettled(const ComparedObject& workload) const;
   // Whether some of its pods are of the revision before the last one.
   [[nodiscard]] bool is_between_revisions(const ComparedObject& workload) const;
+  // Whether no pod is ready, or an unfinished rollout has a pod that is not ready.
+  [[nodiscard]] bool is_stalled(const ComparedObject& workload) const;
 
   // Whether a version is the one that an upgrade of the workload came from which is not through: the way back is open.
   [[nodiscard]] bool is_way_back(const ComparedObject& workload, std::string_view version) const;

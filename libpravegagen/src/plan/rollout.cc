@@ -1,7 +1,7 @@
 #include "plan/rollout.h"
 
 #include <algorithm>
-#include <array>
+#include <deque>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -15,11 +15,14 @@
 #include "plan/bookie_heirs.h"
 #include "plan/bookie_removal.h"
 #include "plan/continuation.h"
+#include "plan/dependencies.h"
 #include "plan/expectation.h"
+#include "plan/gates.h"
 #include "plan/group_stages.h"
 #include "plan/kubectl.h"
 #include "plan/live_state.h"
-#include "plan/server_change.h"
+#include "plan/references.h"
+#include "plan/restart.h"
 #include "plan/server_settings.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
@@ -28,9 +31,6 @@ namespace pvg {
 
 namespace {
 
-constexpr std::array kOrder = {Component::long_term_storage, Component::zookeeper,  Component::bookie,
-                               Component::segment_store,     Component::controller, Component::pravega};
-
 // Monitoring comes last: a cluster may lack its kinds. What else belongs to no component of Pravega's, its segment stores read first.
 Component stage_component(const Node& node) {
   const bool is_monitoring = node.role == Role::pod_monitor || node.role == Role::alerts || node.role == Role::dashboard;
@@ -38,66 +38,122 @@ Component stage_component(const Node& node) {
   return node.component == Component::pravega ? Component::segment_store : node.component;
 }
 
+// Returns a copy as the API server would store it. An unfinished restart is not a difference, because restart.h continues it.
+ComparedObject with_server_defaults(ComparedObject object) {
+  if (Value* annotations = member_at(object.tree, "metadata.annotations")) annotations->erase(kRestartAnnotation);
+  fill_server_defaults(object.tree);
+  return object;
+}
+
 class RolloutPlanner {
  public:
   explicit RolloutPlanner(const RolloutInput& input)
-      : input_(input),
-        state_{ObjectIndex(input.before), ObjectIndex(input.after), LiveState(input.state), {}, {}, {}, {}, {}},
-        differences_(object_differences(filled(input.before), filled(input.after))) {
+      : input_(input), state_{ObjectIndex(input.before), ObjectIndex(input.after), LiveState(input.state), {}, {}, {}, {}, {}} {
     for (const auto* objects : {&input.after, &input.done_jobs}) {
       for (const ComparedObject& object : *objects) state_.made_of[object.node->origin].push_back(&object);
     }
     for (const ClusterName& cluster : input.clusters) wanted_.emplace(cluster.kind, cluster.name);
   }
 
+  // A server changes before its clients. If it stops offering something that they use, it changes after them, in reverse order.
   Stages plan() {
     sort_out();
+    check_gone();
+    find_peers();
+    find_restarts(input_, state_);
     admit_old_bookies();
-    delay_segment_stores();
+    delay_servers();
     finish_removals();
-    for (const Component component : kOrder) {
-      for (const Group& group : groups_) {
-        if (group.turn == component) add_group(group, state_);
-      }
-      wait_for_others(component);
-      if (component == Component::zookeeper) finish_members();
+    for (const Component component :
+         {Component::long_term_storage, Component::zookeeper, Component::bookie, Component::segment_store, Component::controller}) {
+      add_turn(component, false);
     }
-    for (const BookieRemoval& removal : state_.removals) add_bookie_removal(removal, state_.live, state_.out);
+    add_turn(Component::segment_store, true);
+    add_turn(Component::bookie, true);
+    add_turn(Component::pravega, false);
+    remove_bookies();  // Departing bookies are clients of ZooKeeper too.
+    add_turn(Component::zookeeper, true);
     add_cleanup();
+    finish_restarts(input_, state_);
     continue_from(state_.live, state_.out);
     return std::move(state_.out);
   }
 
  private:
-  static std::vector<ComparedObject> filled(std::vector<ComparedObject> objects) {
-    for (ComparedObject& object : objects) fill_server_defaults(object.tree);
-    return objects;
-  }
-
+  // The copies with defaults are made for one object at a time, because all of them together would double the memory of a plan.
   void sort_out() {
-    for (const ObjectDifference& difference : differences_) {
-      const ComparedObject* before = state_.before.find(difference.object);
-      const ComparedObject* after = state_.after.find(difference.object);
-      if (after == nullptr) {
-        state_.gone.push_back(before);
-        continue;
+    for (const ComparedObject& after : input_.after) {
+      if (is_workload(after)) workloads_.push_back(&after);
+      const ComparedObject* before = state_.before.find(after);
+      if (before != nullptr && before->tree == after.tree) continue;
+      ObjectDifference difference{ChangeKind::added, after, {}, {}};
+      if (before != nullptr) {
+        difference = object_difference(with_server_defaults(*before), with_server_defaults(after));
+        if (difference.fields.empty()) continue;
+        difference.object.tree = before->tree;
       }
-      const Change change{&difference, before, after};
-      Group& group = group_of(*after->node);
-      if (is_workload(*after)) {
-        group.workloads.push_back(change);
+      Change change{&differences_.emplace_back(std::move(difference)), before, &after};
+      if (before != nullptr && is_workload(after)) change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
+      state_.changes.emplace(&after, change);
+      Group& group = group_of(*after.node);
+      if (after.node->role == Role::size_job) {
+        group.has_size_job = true;
       } else {
-        group.has_size_job = group.has_size_job || after->node->role == Role::size_job;
-        if (after->node->role != Role::size_job) group.supports.push_back(change);
+        (is_workload(after) ? group.workloads : group.supports).push_back(change);
       }
     }
-    check_gone();
+    for (const ComparedObject& before : input_.before) {
+      if (state_.after.find(before) == nullptr) state_.gone.push_back(&before);
+    }
+    // The other zones wait for a stalled one, so that one gets the change first.
+    for (Group& group : groups_) {
+      std::ranges::stable_partition(group.workloads, [&](const Change& change) { return state_.live.is_stalled(*change.after); });
+    }
+  }
+
+  void find_peers() {
+    for (const std::vector<const ComparedObject*>* objects : {&workloads_, &state_.gone}) {
+      for (const ComparedObject* set : *objects) {
+        if (std::string key = peer_key(*set); !key.empty()) state_.peers.emplace(std::move(key), set);
+      }
+    }
+  }
+
+  void add_turn(Component component, bool follows_clients) {
+    for (const Group& group : groups_) {
+      if (group.component != component || group.follows_clients != follows_clients) continue;
+      const std::string key = group.workloads.empty() ? std::string() : peer_key(*group.workloads.front().after);
+      // A zone in the middle of a rollout can have all of its pods ready for a moment, so it finishes before another zone starts.
+      for (auto [peer, end] = state_.peers.equal_range(key); peer != end; ++peer) {
+        if (state_.after.find(*peer->second) != nullptr && state_.live.is_between_revisions(*peer->second)) finish_rollout(*peer->second);
+      }
+      add_group(group, state_);
+    }
+    std::vector<const ComparedObject*> workloads;
+    std::ranges::copy_if(workloads_, std::back_inserter(workloads), [&](const ComparedObject* workload) {
+      return stage_component(*workload->node) == component && delayed_.contains(workload) == follows_clients;
+    });
+    for (const ComparedObject* workload : workloads) finish_rollout(*workload);
+    for (const ComparedObject* workload : workloads) add_restart(*workload, state_);
+    if (component != Component::zookeeper) return;
+    for (const ComparedObject* ensemble : workloads) finish_members(*ensemble);
+  }
+
+  void remove_bookies() {
+    std::vector<Stage>& stages = state_.out.stages;
+    for (const BookieRemoval& removal : state_.removals) {
+      const std::size_t first = stages.size();
+      add_bookie_removal(removal, state_.live, state_.out);
+      for (std::size_t i = first; i < stages.size(); ++i) {
+        if (stages[i].risk != Risk::irreversible) gate_removal(removal.set, state_, stages[i]);
+      }
+    }
   }
 
   Group& group_of(const Node& node) {
     const Component component = stage_component(node);
     const auto [place, is_new] = group_places_.emplace(std::pair(component, node.origin), groups_.size());
-    if (is_new) groups_.push_back({component, component, node.origin, {}, false, {}});
+    if (is_new) groups_.push_back({component, node.origin, {}, false, {}});
     return groups_[place->second];
   }
 
@@ -108,31 +164,37 @@ class RolloutPlanner {
     return wanted_.contains({origin.root.text_at("kind"), metadata_text(origin.root, "name")});
   }
 
-  void check_gone() {
+  // Objects that remain in the cluster can still need an object that is no longer rendered.
+  void keep_referenced() {
+    if (state_.gone.empty()) return;
+    std::vector<const ComparedObject*> users;
+    for (const auto* objects : {&input_.after, &input_.done_jobs}) {
+      for (const ComparedObject& object : *objects) users.push_back(&object);
+    }
+    for (const ComparedObject& object : input_.state) {
+      if (is_workload(object) && state_.before.find(object) == nullptr) users.push_back(&object);
+    }
     std::erase_if(state_.gone, [&](const ComparedObject* object) {
-      if (!is_still_wanted(*object)) {
-        left_out_ = true;
-        return true;
-      }
+      if (is_still_wanted(*object)) return false;
+      users.push_back(object);
+      left_out_ = true;
+      return true;
+    });
+    for (const auto& [object, user] : take_referenced(state_.gone, std::move(users))) {
+      state_.out.notes.push_back(kubectl::title_of(*object) + " is no longer rendered, but " + kubectl::title_of(*user) +
+                                 " still references it, so this plan does not delete it.");
+    }
+  }
+
+  void check_gone() {
+    keep_referenced();
+    std::erase_if(state_.gone, [&](const ComparedObject* object) {
       if (object->kind == "StatefulSet" && !claim_templates(*object).empty()) return !can_leave(*object);
       if (!is_data(*object)) return false;
-      if (is_mounted(*object)) return true;
       state_.block(Risk::data_loss, Code::lost_claims, *object,
                    "the new input no longer renders this object, and deleting it can delete its data",
                    "restore the settings that generate this object, or migrate the data first");
       return true;
-    });
-  }
-
-  // It belongs to the user from now on.
-  [[nodiscard]] bool is_mounted(const ComparedObject& claim) const {
-    return std::any_of(input_.after.begin(), input_.after.end(), [&](const ComparedObject& workload) {
-      const Value* volumes = claim.namespace_ == workload.namespace_ ? member_at(workload.tree, "spec.template.spec.volumes") : nullptr;
-      return volumes != nullptr && volumes->is_list() &&
-             std::any_of(volumes->items().begin(), volumes->items().end(), [&](const Value& one) {
-               const Value* source = one.find("persistentVolumeClaim");
-               return source != nullptr && source->text_at("claimName") == claim.name;
-             });
     });
   }
 
@@ -165,17 +227,23 @@ class RolloutPlanner {
     if (!stage.actions.empty()) state_.out.stages.push_back(std::move(stage));
   }
 
-  // Where controllers go first. What both use stays before them.
-  void delay_segment_stores() {
+  // Moves the workloads that must follow their clients into a later group, together with the configuration that only they read. The
+  // other objects keep their place, because the clients can need them.
+  void delay_servers() {
     std::vector<Group> late;
     for (Group& group : groups_) {
-      if (group.component != Component::segment_store || group.workloads.empty()) continue;
-      if (!client_change(state_.before, state_.after, state_.live, *group.workloads.front().after).controllers_first) continue;
-      const auto own = std::stable_partition(group.supports.begin(), group.supports.end(), [](const Change& change) {
-        return change.after->node->component != Component::segment_store;
+      if (std::ranges::none_of(group.workloads, [](const Change& change) { return change.clients.follows_clients; })) continue;
+      for (const Change& change : group.workloads) delayed_.insert(change.after);
+      const auto own = std::stable_partition(group.supports.begin(), group.supports.end(), [&](const Change& change) {
+        const Node& node = *change.after->node;
+        return node.component != group.component || (node.role != Role::config_map && node.role != Role::variables);
       });
-      late.push_back(
-          {group.component, Component::controller, group.origin, {own, group.supports.end()}, false, std::exchange(group.workloads, {})});
+      late.push_back({group.component,
+                      group.origin,
+                      {own, group.supports.end()},
+                      std::exchange(group.has_size_job, false),
+                      std::exchange(group.workloads, {}),
+                      true});
       group.supports.erase(own, group.supports.end());
     }
     std::move(late.begin(), late.end(), std::back_inserter(groups_));
@@ -202,14 +270,11 @@ class RolloutPlanner {
   }
 
   // Members of ensembles that leave now, or have left already, and are not wanted back.
-  void finish_members() {
-    for (const ComparedObject& set : input_.after) {
-      const bool is_ensemble = set.kind == "StatefulSet" && set.node->component == Component::zookeeper && !claim_templates(set).empty();
-      const ComparedObject* before = is_ensemble ? state_.before.find(set) : nullptr;
-      if (before == nullptr) continue;
-      const std::int64_t members = state_.live.pods_with_claims(*before, replicas_of(*before).value_or(1));
-      if (members > replicas_of(set).value_or(1)) add_left_claims(set, members, state_);
-    }
+  void finish_members(const ComparedObject& set) {
+    const ComparedObject* before = claim_templates(set).empty() ? nullptr : state_.before.find(set);
+    if (before == nullptr) return;
+    const std::int64_t members = state_.live.pods_with_claims(*before, replicas_of(*before).value_or(1));
+    if (members > replicas_of(set).value_or(1)) add_left_claims(set, members, state_);
   }
 
   [[nodiscard]] bool has_begun_to_leave(const ComparedObject& set, std::int64_t from, std::int64_t to) const {
@@ -220,24 +285,23 @@ class RolloutPlanner {
     return false;
   }
 
-  // Nothing of a later component changes before the last change of an earlier one is through.
-  void wait_for_others(Component component) {
-    for (const ComparedObject& workload : input_.after) {
-      if (!is_workload(workload) || stage_component(*workload.node) != component || state_.changed.contains(&workload)) continue;
-      const std::string state = state_.live.unsettled(workload);
-      if (state.empty()) continue;
-      Stage stage;
-      stage.component = component_text(component);
-      stage.title = "Finish the previous rollout of " + group_title(component, *workload.node->origin) + ": " + state;
-      const std::int64_t replicas = replicas_of(workload).value_or(1);
-      if (is_ordered(workload)) stage.actions.push_back(kubectl::delete_broken(workload, replicas));
-      if (state_.live.lacks_claims(workload)) {
-        stage.gates.push_back(kubectl::replace_pods(workload, replicas, kubectl::PodOrder::first_first));
-      }
-      const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
-      add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
-      state_.out.stages.push_back(std::move(stage));
-    }
+  // Waits for an earlier rollout of a workload that this plan does not change, so that no later component changes before it is complete.
+  void finish_rollout(const ComparedObject& workload) {
+    const std::string state = state_.changes.contains(&workload) ? std::string() : state_.live.unsettled(workload);
+    // A restart has its own checks, and it can be the fix for pods that are not ready.
+    const bool only_restarts = state_.restarts.contains(&workload) && !state_.live.is_between_revisions(workload);
+    if (state.empty() || only_restarts || !state_.changed.insert(&workload).second) return;
+    const Component component = stage_component(*workload.node);
+    Stage stage;
+    stage.component = component_text(component);
+    stage.title = "Finish the previous rollout of " + group_title(component, *workload.node->origin) + ": " + state;
+    const std::int64_t replicas = replicas_of(workload).value_or(1);
+    if (is_ordered(workload)) stage.actions.push_back(kubectl::delete_broken(workload, replicas));
+    if (state_.live.lacks_claims(workload))
+      stage.gates.push_back(kubectl::replace_pods(workload, replicas, kubectl::PodOrder::first_first));
+    const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
+    add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
+    state_.out.stages.push_back(std::move(stage));
   }
 
   void add_cleanup() {
@@ -246,21 +310,26 @@ class RolloutPlanner {
           "Some custom resources in the old input are missing from the new input. This plan does not change their objects. To delete them "
           "in a safe order, use `pravegagen teardown`.");
     }
-    const auto is_no_set = [](const ComparedObject* object) { return object->kind != "StatefulSet"; };
-    std::stable_partition(state_.gone.begin(), state_.gone.end(), is_no_set);
+    // Running pods are deleted before the objects that they use. A StatefulSet of bookies has no pods left, and it is deleted last,
+    // because an interrupted plan finds the other objects through it.
+    const auto has_pods = [](const ComparedObject* object) { return is_workload(*object) && claim_templates(*object).empty(); };
+    std::ranges::stable_partition(state_.gone, [](const ComparedObject* object) { return object->kind != "StatefulSet"; });
+    std::ranges::stable_partition(state_.gone, has_pods);
     Stage stage;
     stage.title = "Delete the objects that are no longer needed";
     for (const ComparedObject* object : state_.gone) {
       const bool is_address = object->kind == "Service" || is_workload(*object);
       stage.risk = std::max(stage.risk, is_address ? Risk::disruptive : Risk::none);
-      stage.actions.push_back(kubectl::remove(*object));
+      stage.actions.push_back(has_pods(object) ? kubectl::remove_with_pods(*object) : kubectl::remove(*object));
     }
     if (!stage.actions.empty()) state_.out.stages.push_back(std::move(stage));
   }
 
   const RolloutInput& input_;
   RolloutState state_;
-  std::vector<ObjectDifference> differences_;
+  std::deque<ObjectDifference> differences_;
+  std::vector<const ComparedObject*> workloads_;                    // All rendered workloads.
+  std::set<const ComparedObject*> delayed_;                         // The workloads that follow their clients.
   std::set<std::pair<std::string_view, std::string_view>> wanted_;  // the new resources, by kind and name
   std::vector<ComparedObject> policies_;                            // for the time of the plan
   std::vector<Group> groups_;

@@ -1,0 +1,23 @@
+// How the change of a server affects the components and applications that connect to it.
+#pragma once
+
+#include <string>
+
+#include "compare/object_difference.h"
+#include "plan/live_state.h"
+#include "plan/stages.h"
+
+namespace pvg {
+
+struct ClientEffect {
+  std::string note = {};  // The action that clients must take. Empty if there is none.
+  Risk risk = Risk::none;
+  // The server stops offering something that its clients use, or starts to require something from them, so they must change first.
+  bool follows_clients = false;
+};
+
+// Compares two versions of a workload. Each index contains the ConfigMaps and Secrets of its version.
+[[nodiscard]] ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_objects, const ComparedObject& after,
+                                         const ObjectIndex& new_objects, const LiveState& live);
+
+}  // namespace pvg

@@ -1,0 +1,246 @@
+#include "plan/restart.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "compare/workload_change.h"
+#include "model/scripts.h"
+#include "model/shell_template.h"
+#include "plan/gates.h"
+#include "plan/kubectl.h"
+#include "plan/references.h"
+#include "schema/value_text.h"
+#include "value/json_writer.h"
+
+namespace pvg {
+
+namespace {
+
+struct RestartName {
+  std::string_view name;
+  Component component;
+  std::string_view kind;
+};
+
+constexpr auto kRestartNames = std::to_array<RestartName>({
+    {"zookeeper", Component::zookeeper, "ZookeeperCluster"},
+    {"bookie", Component::bookie, "BookkeeperCluster"},
+    {"segment-store", Component::segment_store, "PravegaCluster"},
+    {"controller", Component::controller, "PravegaCluster"},
+});
+
+// The value of the annotation between the change of a Certificate and the start of the restart.
+constexpr std::string_view kAwaitsCertificate = "certificate";
+
+Step step_on(Operation operation, const ComparedObject& object, Value details = {}) {
+  return {operation, object.api_version, object.kind, object.namespace_, object.name, {}, std::move(details)};
+}
+
+// A null value removes the annotation.
+Action set_restart_annotation(std::string what, const ComparedObject& workload, Value value) {
+  const Value patch = Value::map({{"metadata", Value::map({{"annotations", Value::map({{kRestartAnnotation, std::move(value)}})}})}});
+  return {std::move(what),
+          kubectl::command(workload.namespace_, {"patch", kubectl::name_of(workload), "--type=merge", "-p", compact_json(patch)}),
+          {},
+          {},
+          step_on(Operation::patch, workload, Value::map({{"patch", patch}}))};
+}
+
+Action wait_for_certificate(const ComparedObject& certificate) {
+  return {"Wait for cert-manager to issue " + kubectl::title_of(certificate),
+          kubectl::command(certificate.namespace_,
+                           {"wait", "--for=condition=Ready", "certificate.cert-manager.io/" + certificate.name, "--timeout=30m"}),
+          {},
+          {},
+          step_on(Operation::wait, certificate, Value::map({{"until", "Ready"}}))};
+}
+
+// A Deployment restarts through its controller, which starts a new pod before it stops an old one.
+Action restart_pods(const ComparedObject& workload) {
+  constexpr std::string_view kScript =
+#include "shell/rollout-restart-pods.sh.inc"
+      ;
+  Action action{"Restart the pods of " + kubectl::title_of(workload), {}, {}, {}, step_on(Operation::command, workload)};
+  if (workload.kind != "StatefulSet") {
+    action.command = kubectl::command(workload.namespace_, {"rollout", "restart", kubectl::name_of(workload)});
+    return action;
+  }
+  action.what += " one at a time, highest ordinal first";
+  action.command = shell_command(kScript, {{"__KUBECTL__", kubectl::command(workload.namespace_, {})},
+                                           {"__NAME__", scripts::quoted(kubectl::name_of(workload))},
+                                           {"__SET__", scripts::quoted(workload.name)}});
+  action.shown = kubectl::command(workload.namespace_, {"get", "pods"});
+  return action;
+}
+
+std::string_view restart_annotation(const ComparedObject& workload, const RolloutState& state) {
+  const ComparedObject* live = state.live.find(workload);
+  return live == nullptr ? std::string_view() : at(live->tree, {"metadata", "annotations"}).text_at(kRestartAnnotation);
+}
+
+bool has_new_issuer(const Change& change) { return change.before != nullptr && changes_field(*change.difference, "spec.issuerRef"); }
+
+bool has_new_names(const Change& change) {
+  const auto is_changed = [&](std::string_view field) { return changes_field(*change.difference, field); };
+  return change.before != nullptr && std::ranges::any_of(std::array{"spec.dnsNames", "spec.commonName", "spec.ipAddresses"}, is_changed);
+}
+
+std::string_view governing_service(const ComparedObject& set) { return at(set.tree, "spec").text_at("serviceName"); }
+
+class RestartFinder {
+ public:
+  RestartFinder(const RolloutInput& input, const RolloutState& state) : input_(input), state_(state) {
+    for (const ComparedObject& object : input.after) {
+      if (object.kind != "Certificate") continue;
+      certificates_.emplace(reference_key("Secret", object.namespace_, at(object.tree, "spec").text_at("secretName")), &object);
+    }
+    for (const ComparedObject* object : state.gone) {
+      if (object->kind == "Service" && at(object->tree, "spec").text_at("clusterIP") == "None") deleted_services_.push_back(object);
+    }
+  }
+
+  [[nodiscard]] std::optional<Restart> restart_of(const ComparedObject& workload) const {
+    const ComparedObject* before = state_.before.find(workload);
+    if (before != nullptr && replaces_all_pods(workload)) return std::nullopt;
+    if (Restart restart = for_certificates(workload); before != nullptr && !restart.certificates.empty()) return restart;
+    if (has_outdated_names(before, workload)) {
+      return Restart{" so that they advertise their names under Service/" + std::string(governing_service(workload))};
+    }
+    if (!restart_annotation(workload, state_).empty()) return Restart{", continuing an interrupted restart"};
+    const std::string_view name = std::ranges::find(kRestartNames, workload.node->component, &RestartName::component)->name;
+    if (before != nullptr && std::ranges::count(input_.restart, name) > 0) return Restart{};
+    return std::nullopt;
+  }
+
+ private:
+  // A change that reverts an unfinished rollout does not replace the pods that the rollout has not reached.
+  [[nodiscard]] bool replaces_all_pods(const ComparedObject& workload) const {
+    const auto change = state_.changes.find(&workload);
+    if (change == state_.changes.end() || state_.live.is_between_revisions(workload)) return false;
+    const WorkloadChange what = workload_change(*change->second.difference, *change->second.before, workload);
+    return what.pods || !what.new_claims.empty() || (what.recreate && workload.kind != "StatefulSet");
+  }
+
+  // Every server reads its trusted CAs only at startup. Segment stores and bookies reload their own certificate.
+  [[nodiscard]] Restart for_certificates(const ComparedObject& workload) const {
+    Restart restart{" to load the new certificate", Risk::disruptive};
+    if (certificates_.empty()) return restart;
+    const Component component = workload.node->component;
+    const bool is_interrupted = restart_annotation(workload, state_) == kAwaitsCertificate;
+    for_each_reference(workload, [&](const std::string& key) {
+      const auto found = certificates_.find(key);
+      if (found == certificates_.end() || std::ranges::count(restart.certificates, found->second) > 0) return;
+      const auto change = state_.changes.find(found->second);
+      const bool keeps_own =
+          found->second->node->component == component && component != Component::segment_store && component != Component::bookie;
+      const bool is_outdated =
+          change != state_.changes.end() && (has_new_issuer(change->second) || (keeps_own && has_new_names(change->second)));
+      if (is_interrupted || is_outdated) restart.certificates.push_back(found->second);
+    });
+    return restart;
+  }
+
+  // A pod keeps the DNS subdomain that it was created with. After an interrupted plan the StatefulSet is missing or already has the new
+  // serviceName, and only the old headless Service shows that pods can still have the old one.
+  [[nodiscard]] bool has_outdated_names(const ComparedObject* before, const ComparedObject& set) const {
+    if (set.kind != "StatefulSet") return false;
+    if (before != nullptr && governing_service(*before) != governing_service(set)) return true;
+    const ComparedObject* service = state_.after.find({"v1", "Service", set.namespace_, std::string(governing_service(set)), nullptr, {}});
+    const bool can_have_pods = state_.live.find(set) != nullptr || state_.live.pods_with_claims(set, 0) > 0;
+    return service != nullptr && can_have_pods && std::ranges::any_of(deleted_services_, [&](const ComparedObject* old) {
+             return old->namespace_ == set.namespace_ && at(old->tree, {"spec", "selector"}) == at(service->tree, {"spec", "selector"});
+           });
+  }
+
+  const RolloutInput& input_;
+  const RolloutState& state_;
+  std::map<std::string, const ComparedObject*> certificates_;  // By the reference_key of their Secret.
+  std::vector<const ComparedObject*> deleted_services_;        // Only headless ones.
+};
+
+}  // namespace
+
+void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
+  for (const std::string& name : input.restart) {
+    const auto known = std::ranges::find(kRestartNames, name, &RestartName::name);
+    const auto is_meant = [&](const ComparedObject& object) { return is_workload(object) && object.node->component == known->component; };
+    Diagnostic problem;
+    problem.code = Code::unknown_question;
+    if (known == kRestartNames.end()) {
+      problem.message = "cannot restart " + quoted(name) + ", because it is not a component";
+      problem.hint = "use zookeeper, bookie, segment-store or controller";
+    } else if (std::ranges::none_of(input.after, is_meant)) {
+      problem.message = "cannot restart " + name + ", because the input contains no " + std::string(known->kind);
+      problem.hint = "add the " + std::string(known->kind) + " to the input, or remove --restart=" + name;
+    } else if (input.before.empty()) {
+      problem.message = "cannot restart " + name + ", because the plan is for a first installation";
+      problem.hint = "if the cluster is running, pass its state with --from-cluster, --live or --old; otherwise remove --restart";
+    } else {
+      continue;
+    }
+    diagnostics.add(std::move(problem));
+  }
+}
+
+void find_restarts(const RolloutInput& input, RolloutState& state) {
+  const RestartFinder finder(input, state);
+  for (const ComparedObject& workload : input.after) {
+    if (!is_workload(workload) || std::ranges::count(kRestartNames, workload.node->component, &RestartName::component) == 0) continue;
+    std::optional<Restart> restart = finder.restart_of(workload);
+    if (!restart) continue;
+    for (const ComparedObject* certificate : restart->certificates) state.certificate_users.emplace(certificate, &workload);
+    state.restarts.emplace(&workload, std::move(*restart));
+  }
+}
+
+bool await_certificate(const Change& change, const RolloutState& state, Stage& stage) {
+  if (change.after->kind != "Certificate" || (!has_new_issuer(change) && !has_new_names(change))) return false;
+  stage.risk = std::max(stage.risk, Risk::disruptive);
+  stage.notes.emplace_back(has_new_issuer(change) ? "Clients must trust both the old and the new CA before this stage. Connections between "
+                                                    "the servers can fail until all of them have restarted."
+                                                  : "The DNS names of the certificate change. Clients cannot connect by a removed name.");
+  auto position = stage.actions.begin();
+  for (auto [entry, end] = state.certificate_users.equal_range(change.after); entry != end; ++entry) {
+    const ComparedObject& user = *entry->second;
+    Action mark = set_restart_annotation("Record that " + kubectl::title_of(user) + " needs a restart", user, kAwaitsCertificate);
+    position = stage.actions.insert(position, std::move(mark)) + 1;
+  }
+  stage.actions.push_back(wait_for_certificate(*change.after));
+  return true;
+}
+
+void add_restart(const ComparedObject& workload, RolloutState& state) {
+  const auto found = state.restarts.find(&workload);
+  if (found == state.restarts.end()) return;
+  const Restart& restart = found->second;
+  Stage stage;
+  stage.component = component_text(workload.node->component);
+  stage.title = "Restart " + group_title(workload.node->component, *workload.node->origin);
+  if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + kubectl::title_of(workload);
+  stage.title += restart.reason;
+  stage.risk = restart.risk;
+  for (const ComparedObject* certificate : restart.certificates) {
+    if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));
+  }
+  const bool is_set = workload.kind == "StatefulSet";
+  if (is_set) gate_rollout(workload, workload, current_replicas(workload, state), state, stage);
+  stage.actions.push_back(restart_pods(workload));
+  if (!is_set) stage.gates.push_back(kubectl::rolled_out(workload));
+  state.out.stages.push_back(std::move(stage));
+}
+
+void finish_restarts(const RolloutInput& input, RolloutState& state) {
+  for (const ComparedObject& workload : input.after) {
+    if (!is_workload(workload) || state.out.stages.empty()) continue;
+    const auto restart = state.restarts.find(&workload);
+    const bool is_annotated = restart != state.restarts.end() && (workload.kind == "StatefulSet" || !restart->second.certificates.empty());
+    if (!is_annotated && restart_annotation(workload, state).empty()) continue;
+    state.out.stages.back().gates.push_back(
+        set_restart_annotation("Record that the restart of " + kubectl::title_of(workload) + " is complete", workload, Value()));
+  }
+}
+
+}  // namespace pvg

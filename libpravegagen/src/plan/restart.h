@@ -1,0 +1,31 @@
+// Restarts pods whose template does not change: on request (--restart), for a renamed headless Service, or for a reissued certificate.
+// An annotation on the workload records an unfinished restart, so that the next plan continues it. The pod template of a StatefulSet is
+// not touched, so no later apply causes another restart.
+#pragma once
+
+#include <string_view>
+
+#include "plan/group_stages.h"
+#include "plan/rollout.h"
+#include "text/diagnostic.h"
+
+namespace pvg {
+
+inline constexpr std::string_view kRestartAnnotation = "pravegagen.io/restart";
+
+// Reports the values of --restart that cannot be carried out.
+void check_restart(const RolloutInput& input, Diagnostics& diagnostics);
+
+// Fills in state.restarts. It requires state.changes and the final state.gone.
+void find_restarts(const RolloutInput& input, RolloutState& state);
+
+// If the change makes cert-manager issue a certificate with another CA or other names, adds the wait for it and returns true.
+bool await_certificate(const Change& change, const RolloutState& state, Stage& stage);
+
+// Adds the stage that restarts the workload, if it needs one.
+void add_restart(const ComparedObject& workload, RolloutState& state);
+
+// Removes the annotations at the end of the last stage.
+void finish_restarts(const RolloutInput& input, RolloutState& state);
+
+}  // namespace pvg
