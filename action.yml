@@ -3,13 +3,13 @@ name: pravegagen
 description: Validate Pravega, BookKeeper and ZooKeeper custom resources, and render them to Kubernetes manifests
 inputs:
   files:
-    description: Files and directories that contain the custom resources, separated by spaces
+    description: Files and directories that contain the custom resources, separated by spaces or line breaks
     default: ''
   fleet:
     description: A directory of many deployments, each of which is validated separately. Use it instead of files
     default: ''
   base:
-    description: The commit to compare the fleet with. The plan for each changed deployment is added to the job summary
+    description: The commit, branch or tag to compare the fleet with. The plan for each changed deployment is added to the job summary
     default: ''
   output:
     description: The directory to write the rendered manifests to. If unset, the action only validates
