@@ -1,8 +1,7 @@
 # Amazon EKS with S3 long-term storage, gp3 volumes, and one Network Load Balancer for the controllers and for each segment
 # store. Requires the AWS Load Balancer Controller, ExternalDNS, a StorageClass named `gp3`, the bucket, and a Secret `s3` with
-# ACCESS_KEY_ID and SECRET_KEY. The load balancers are internal unless you add the annotation
-# service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing. Expected warning: PVG1515, about the cost of load
-# balancers.
+# ACCESS_KEY_ID and SECRET_KEY. The load balancers are internal. Enable authentication and TLS before you change their scheme
+# to internet-facing. Expected warning: PVG1515, about the cost of load balancers.
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
@@ -30,6 +29,7 @@ spec:
     controllerSvcAnnotations: &balancer
       service.beta.kubernetes.io/aws-load-balancer-type: external
       service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: ip
+      service.beta.kubernetes.io/aws-load-balancer-scheme: internal
     segmentStoreSvcAnnotations: *balancer
     longtermStorage: {s3: {bucket: example-streams, region: eu-central-1, credentialsSecret: s3}}
     options:
