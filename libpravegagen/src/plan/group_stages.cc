@@ -13,6 +13,7 @@
 #include "graph/images.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/guard_permits.h"
 #include "plan/kubectl.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
@@ -347,6 +348,10 @@ class GroupPlanner {
     } else {
       stop_scaler(workload, actions);
       if (!what.replicas_before) actions.push_back(kubectl::scale_down(workload, *replicas));
+      const bool is_ensemble = workload.node != nullptr && workload.node->component == Component::zookeeper;
+      if (is_ensemble && what.replicas_before && guard::protects_ensemble(*what.replicas_before, *replicas)) {
+        guard::scale_down(workload, *replicas, actions);
+      }
       actions.push_back(kubectl::change(workload, tree));
     }
     if (what.pods && replicas && is_ordered(workload)) actions.push_back(kubectl::delete_broken(workload, *replicas));

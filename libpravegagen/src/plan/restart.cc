@@ -63,7 +63,7 @@ Action restart_pods(const ComparedObject& workload) {
   constexpr std::string_view kScript =
 #include "shell/rollout-restart-pods.sh.inc"
       ;
-  Action action{"Restart the pods of " + kubectl::title_of(workload), {}, {}, {}, step_on(Operation::command, workload)};
+  Action action{"Restart the pods of " + kubectl::title_of(workload), {}, {}, {}, step_on(Operation::restart, workload)};
   if (workload.kind != "StatefulSet") {
     action.command = kubectl::command(workload.namespace_, {"rollout", "restart", kubectl::name_of(workload)});
     return action;
