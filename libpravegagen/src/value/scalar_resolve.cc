@@ -198,36 +198,6 @@ std::optional<std::uint32_t> base64_digit(char c) {
   return std::nullopt;
 }
 
-// Go's base64.StdEncoding: padding is required, line breaks may stand anywhere.
-std::optional<std::string> decode_base64(std::string_view text) {
-  std::string out;
-  std::uint32_t bits = 0;
-  unsigned digits = 0;
-  unsigned padding = 0;
-  for (const char c : text) {
-    if (c == '\n' || c == '\r') continue;
-    if (c == '=') {
-      ++padding;
-      continue;
-    }
-    const auto digit = base64_digit(c);
-    if (!digit || padding > 0) return std::nullopt;
-    bits = (bits << 6U) | *digit;
-    if (++digits < 4) continue;
-    for (const unsigned shift : {16U, 8U, 0U}) out.push_back(static_cast<char>((bits >> shift) & 0xFFU));
-    bits = 0;
-    digits = 0;
-  }
-  const bool padded = (digits == 0 && padding == 0) || (digits == 2 && padding == 2) || (digits == 3 && padding == 1);
-  if (!padded) return std::nullopt;
-  if (digits == 2) out.push_back(static_cast<char>((bits >> 4U) & 0xFFU));
-  if (digits == 3) {
-    out.push_back(static_cast<char>((bits >> 10U) & 0xFFU));
-    out.push_back(static_cast<char>((bits >> 2U) & 0xFFU));
-  }
-  return out;
-}
-
 // The decimal exponent of the first digit that is not zero: positive for numbers of 1 and more.
 std::int64_t magnitude_of(std::string_view text) {
   std::int64_t point = 0;
@@ -297,6 +267,36 @@ std::string float_key(double number) {
 }
 
 }  // namespace
+
+// Go's base64.StdEncoding: padding is required, line breaks may stand anywhere.
+std::optional<std::string> decode_base64(std::string_view text) {
+  std::string out;
+  std::uint32_t bits = 0;
+  unsigned digits = 0;
+  unsigned padding = 0;
+  for (const char c : text) {
+    if (c == '\n' || c == '\r') continue;
+    if (c == '=') {
+      ++padding;
+      continue;
+    }
+    const auto digit = base64_digit(c);
+    if (!digit || padding > 0) return std::nullopt;
+    bits = (bits << 6U) | *digit;
+    if (++digits < 4) continue;
+    for (const unsigned shift : {16U, 8U, 0U}) out.push_back(static_cast<char>((bits >> shift) & 0xFFU));
+    bits = 0;
+    digits = 0;
+  }
+  const bool padded = (digits == 0 && padding == 0) || (digits == 2 && padding == 2) || (digits == 3 && padding == 1);
+  if (!padded) return std::nullopt;
+  if (digits == 2) out.push_back(static_cast<char>((bits >> 4U) & 0xFFU));
+  if (digits == 3) {
+    out.push_back(static_cast<char>((bits >> 10U) & 0xFFU));
+    out.push_back(static_cast<char>((bits >> 2U) & 0xFFU));
+  }
+  return out;
+}
 
 std::optional<double> parse_decimal(std::string_view text) {
   std::string_view digits = text;

@@ -36,4 +36,7 @@ inline constexpr std::string_view kYamlTagPrefix = "tag:yaml.org,2002:";
 // too small to tell from zero is zero.
 [[nodiscard]] std::optional<double> parse_decimal(std::string_view text);
 
+// Returns nullopt if the text is not valid base64.
+[[nodiscard]] std::optional<std::string> decode_base64(std::string_view text);
+
 }  // namespace pvg

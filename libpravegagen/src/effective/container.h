@@ -1,0 +1,33 @@
+// Reads a container as the kubelet and the shell do: its environment, its mounts and the words of its start script.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "effective/server_config.h"
+
+namespace pvg::effective {
+
+// Searches a list that is sorted by name. Returns nullptr if the name is missing.
+[[nodiscard]] const Setting* find_setting(const std::vector<Setting>& sorted, std::string_view name);
+
+// Returns the variables of the container, sorted by name. Appends the envFrom sources that are not available to `unread`.
+[[nodiscard]] std::vector<Setting> environment_of(const Value& container, const FindObject& find, std::vector<std::string>& unread);
+
+enum class Splitting : std::uint8_t {
+  words,       // An unquoted shell variable, which is split at white space.
+  quotes,      // The JVM's own variables, in which quotes protect white space.
+  shell_eval,  // The text goes through `eval`, which also expands variables.
+};
+
+// Splits the value of a variable into arguments, which inherit its origin.
+[[nodiscard]] std::vector<Setting> arguments_in(const Setting& variable, Splitting splitting, const std::vector<Setting>& environment);
+
+// Returns the storage behind an absolute path in the server's container.
+[[nodiscard]] Volume volume_at(const Value& workload, const ServerConfig& server, std::string_view path);
+
+// Returns the content of a file that is mounted from a ConfigMap or Secret. It is not `known` if the file is not available.
+[[nodiscard]] Setting mounted_file(const ServerConfig& server, std::string_view path, const FindObject& find);
+
+}  // namespace pvg::effective

@@ -1,0 +1,11 @@
+// What each image's start script and each server's configuration loader make of the container's environment and files.
+#pragma once
+
+#include "effective/server_config.h"
+
+namespace pvg::effective {
+
+// Fills in `jvm_options`, `properties` and `overridden`. The image and the environment must be known already.
+void run_start_script(ServerConfig& server, const FindObject& find);
+
+}  // namespace pvg::effective
