@@ -3,6 +3,8 @@ set -euo pipefail
 trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
+# kuberc preferences can change what a command does. For example, an interactive delete succeeds without deleting anything.
+export KUBERC=off
 
 kubectl() {
   #shellcheck disable=SC2086 # KUBECTL_FLAGS is a list of words.
