@@ -59,6 +59,7 @@ class TeardownPlanner {
     remove_others();
     remove_data();
     name_storage();
+    if (input_.delete_data) note_remaining_data();
     return std::move(out_);
   }
 
@@ -155,6 +156,40 @@ class TeardownPlanner {
                ? " Delete that data manually; otherwise a new cluster with the same name can fail when it finds the old data."
                : ""));
     }
+  }
+
+  void note_remaining_data() {
+    for (const ComparedObject& object : input_.objects) {
+      const Value& nfs = at(object.tree, {"spec", "nfs"});
+      if (object.kind == "PersistentVolume" && !nfs.is_null()) {
+        out_.notes.push_back(concat({"The long-term data in ", nfs.text_at("server"), ":", nfs.text_at("path"),
+                                     " remains on the NFS server after ", kubectl::title_of(object),
+                                     " is deleted. Delete that data manually; otherwise a new cluster with the same name can fail when it "
+                                     "finds the old data."}));
+      }
+      const Value& settings = at(object.tree, "data");
+      if (object.node->component == Component::bookie && object.node->role == Role::config_map && keeps_bookie_metadata(settings)) {
+        const std::string_view cluster = settings.text_at("PRAVEGA_CLUSTER_NAME");
+        out_.notes.push_back(
+            concat({"The metadata of the bookies of \"", metadata_text(object.node->origin->root, "name"), "\" remains in ZooKeeper at ",
+                    settings.text_at("ZK_URL"), ", by default under /pravega/", cluster.empty() ? "CLUSTER" : cluster,
+                    "/bookkeeper, because the input does not include their PravegaCluster. Delete that metadata manually, or "
+                    "include the PravegaCluster; otherwise new bookies find ledgers whose data no longer exists."}));
+      }
+    }
+  }
+
+  // The metadata is deleted with the bookies' PravegaCluster, or with the volumes of their ZooKeeper.
+  [[nodiscard]] bool keeps_bookie_metadata(const Value& settings) const {
+    const std::string_view servers = settings.text_at("ZK_URL");
+    const std::string_view cluster = settings.text_at("PRAVEGA_CLUSTER_NAME");
+    const auto is_their_cluster = [&](const ClusterMetadata& one) { return cluster.empty() || one.cluster == cluster; };
+    const auto is_their_zookeeper = [&](const ComparedObject& one) {
+      return one.node->component == Component::zookeeper && one.kind == "Service" &&
+             servers.substr(0, servers.find_first_of(".:")) == one.name;
+    };
+    return !servers.empty() && std::ranges::none_of(input_.metadata, is_their_cluster) &&
+           std::ranges::none_of(input_.objects, is_their_zookeeper);
   }
 
   static void add(Action action, const std::string& size, Stage& stage) {
