@@ -33,6 +33,7 @@ const (
 	OpReplacePods      Operation = "replacePods"
 	OpDeleteBrokenPods Operation = "deleteBrokenPods"
 	OpSkipIfGone       Operation = "skipIfGone"
+	OpRestart          Operation = "restart"
 	OpWait             Operation = "wait"
 )
 
@@ -50,6 +51,10 @@ type Action struct {
 	Script    string
 	Until     string // the condition that completes a wait
 	Failed    string // the condition that means that the wait has failed
+
+	Wait         *bool  // if false, OpDelete is complete as soon as the deletion is requested
+	Force        bool   // if true, OpDelete uses a grace period of 0
+	FieldManager string // if set, the field manager for OpApply and OpChange
 }
 
 // Reference identifies a Kubernetes object.

@@ -16,10 +16,25 @@ namespace {
 
 // What kubectl fails to tell must not pass for an answer, so it is assigned first: that ends a script.
 
-// What other tools have set stays through an apply, and goes by a replace, which may meet a controller that writes just then. A restart
-// that somebody asked for is none of that. Once the fields are nobody else's, every later apply takes away what is not wanted any more.
+// An apply keeps the fields that other tools have set, so the object is first replaced if that gives a different result. The annotation of
+// a rolling restart does not count. A replace can conflict with a controller, so it is retried. The API server rejects it if an admission
+// webhook has set an immutable field; the object is then only applied. Finally, the other field managers are removed, so that a later apply
+// removes the fields that its manifest no longer sets.
 constexpr std::string_view kChange =
 #include "shell/plan-update.sh.inc"
+    ;
+
+// The AWS Load Balancer Controller sets this immutable field in every new LoadBalancer Service.
+constexpr std::string_view kKeepLoadBalancerClass =
+#include "shell/plan-keep-load-balancer-class.sh.inc"
+    ;
+
+constexpr std::string_view kCopyHelmRelease =
+#include "shell/plan-copy-helm-release.sh.inc"
+    ;
+
+constexpr std::string_view kWaitForReadyPod =
+#include "shell/plan-wait-for-ready-pod.sh.inc"
     ;
 
 // A field that nobody has any more goes, and a workload that does not say how many pods it has gets one.
@@ -147,7 +162,10 @@ Action apply(std::string_view namespace_, std::string what, std::vector<Value> m
 }
 
 Action change(const ComparedObject& object, Value manifest) {
-  return {"Update " + title_of(object), run(kChange, object), {std::move(manifest)}, {}, step(Operation::change, object)};
+  const Value& spec = at(manifest, "spec");
+  const bool keeps_class = spec.text_at("type") == "LoadBalancer" && spec.find("loadBalancerClass") == nullptr;
+  std::string text = run(kChange, object, {{"__KEEP_FIELDS__\n", keeps_class ? run(kKeepLoadBalancerClass, object) + "\n" : ""}});
+  return {"Update " + title_of(object), std::move(text), {std::move(manifest)}, {}, step(Operation::change, object)};
 }
 
 Action change_but_count(const ComparedObject& workload, Value manifest) {
@@ -182,6 +200,23 @@ Action remove_alone(const ComparedObject& object) {
 }
 
 Action remove_claim(std::string_view namespace_, std::string_view claim) { return remove(claim_of(namespace_, claim)); }
+
+Action request_claim_removal(std::string_view namespace_, std::string_view claim) {
+  const ComparedObject object = claim_of(namespace_, claim);
+  return action("Mark " + title_of(object) + " for deletion",
+                command(namespace_, {"delete", name_of(object), "--ignore-not-found", "--wait=false"}),
+                step(Operation::remove, object, Value::map({{"wait", false}})));
+}
+
+Action delete_pod(const ComparedObject& set, std::int64_t ordinal, bool force) {
+  const ComparedObject pod = pod_of(set, ordinal);
+  Value details = Value::map({{"wait", false}});
+  if (force) details.set("force", true);
+  return action(
+      (force ? "Force-delete " : "Delete ") + title_of(pod),
+      command(pod.namespace_, {"delete", name_of(pod), "--ignore-not-found", "--wait=false"}) + (force ? " --force --grace-period=0" : ""),
+      step(Operation::remove, pod, std::move(details)));
+}
 
 Action remove_claims(const ComparedObject& set, const Value& labels) {
   return remove_all("Delete any remaining PVCs of " + title_of(set) + ", such as those left by a scale-down", claim_of(set.namespace_, {}),
@@ -282,6 +317,15 @@ Action pod_gone(const ComparedObject& set, std::int64_t ordinal) {
                 step(Operation::wait, pod, until("deleted")));
 }
 
+Action pod_ready(const ComparedObject& set, std::int64_t ordinal) {
+  const ComparedObject pod = pod_of(set, ordinal);
+  return {"Wait for " + title_of(pod) + " to be ready",
+          run(kWaitForReadyPod, pod),
+          {},
+          command(pod.namespace_, {"wait", "--for=condition=Ready", name_of(pod), "--timeout=30m"}),
+          step(Operation::wait, pod, until("Ready"))};
+}
+
 Action replace_pods(const ComparedObject& set, std::int64_t replicas, PodOrder order) {
   const bool last_first = order == PodOrder::last_first;
   const std::int64_t first = last_first ? replicas - 1 : 0;
@@ -316,6 +360,21 @@ Action none_missing(const ComparedObject& set, std::int64_t replicas) {
           {},
           command(set.namespace_, {"get", name_of(set)}),
           step(Operation::wait, set, until("noneMissing", replicas))};
+}
+
+void set_field_manager(Action& action, std::string_view manager) {
+  action.step.details.set("fieldManager", manager);
+  const auto replace_all = [&](std::string_view old, const std::string& text) {
+    for (std::size_t at = 0; (at = action.command.find(old, at)) != std::string::npos; at += text.size()) {
+      action.command.replace(at, old.size(), text);
+    }
+  };
+  replace_all(kApplyFlags, concat({kApplyFlags, " --field-manager=", manager}));
+  replace_all("\"kubectl/Apply/", concat({"\"", manager, "/Apply/"}));
+}
+
+void copy_helm_release(const ComparedObject& source, Action& action) {
+  action.command = run(kCopyHelmRelease, source, {{"__COMMAND__", action.command}});
 }
 
 }  // namespace pvg::kubectl

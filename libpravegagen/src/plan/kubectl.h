@@ -32,6 +32,10 @@ namespace pvg::kubectl {
 // Alone: what it made stays.
 [[nodiscard]] Action remove_alone(const ComparedObject& object);
 [[nodiscard]] Action remove_claim(std::string_view namespace_, std::string_view claim);
+// Does not wait, because a pod can still use the PVC.
+[[nodiscard]] Action request_claim_removal(std::string_view namespace_, std::string_view claim);
+// Does not wait. With `force`, the pod is removed from the API server even if its node does not confirm that it has stopped.
+[[nodiscard]] Action delete_pod(const ComparedObject& set, std::int64_t ordinal, bool force);
 // All that have the labels of the set's pods.
 [[nodiscard]] Action remove_claims(const ComparedObject& set, const Value& labels);
 [[nodiscard]] Action remove_pods(const ComparedObject& job);
@@ -60,9 +64,16 @@ void run_job(const ComparedObject& job, std::string_view purpose, std::chrono::m
 // Pods that are of the set's last change may be missing: the next change replaces them first.
 [[nodiscard]] Action none_missing(const ComparedObject& set, std::int64_t replicas);
 [[nodiscard]] Action pod_gone(const ComparedObject& set, std::int64_t ordinal);
+// The pod does not have to exist yet. A pod that is being deleted is not ready.
+[[nodiscard]] Action pod_ready(const ComparedObject& set, std::int64_t ordinal);
 
 // Takes the pods of a set that replaces none by itself one by one and waits for each.
 enum class PodOrder : std::uint8_t { last_first, first_first };
 [[nodiscard]] Action replace_pods(const ComparedObject& set, std::int64_t replicas, PodOrder order);
+
+// These functions modify an action that applies manifests.
+void set_field_manager(Action& action, std::string_view manager);
+// Makes the command copy the annotations that name a Helm release from an existing object to the manifests.
+void copy_helm_release(const ComparedObject& source, Action& action);
 
 }  // namespace pvg::kubectl

@@ -17,8 +17,9 @@ struct ListedKind {
   std::string_view short_name;  // The name that kubectl accepts.
 };
 
-// A plan needs all objects of these kinds, because it deletes those that are no longer rendered. Do not filter them by label: the objects
-// of the upstream operators have different labels, and would then look like a first installation. The ClusterRole `view` can list them.
+// A plan needs all objects of these kinds, because it deletes those that are no longer rendered and checks the state of pods. Do not
+// filter them by label: the objects of the upstream operators have different labels, and would then look like a first installation. The
+// ClusterRole `view` can list them.
 inline constexpr auto kListedKinds = std::to_array<ListedKind>({
     {"apps/v1", "StatefulSet", "sts"},
     {"apps/v1", "Deployment", "deploy"},
@@ -30,6 +31,7 @@ inline constexpr auto kListedKinds = std::to_array<ListedKind>({
     {"batch/v1", "Job", "job"},
     {"networking.k8s.io/v1", "NetworkPolicy", "netpol"},
     {"autoscaling/v2", "HorizontalPodAutoscaler", "hpa"},
+    {"v1", "Pod", "pods"},
 });
 
 // The objects to read from one namespace.
