@@ -13,7 +13,7 @@ add_custom_command(OUTPUT source_digest.cc DEPENDS ${digested}
   COMMAND ${CMAKE_COMMAND} "-DFILES=${digested}" -DOUTPUT=source_digest.cc -P ${PROJECT_SOURCE_DIR}/cmake/SourceDigest.cmake VERBATIM)
 
 add_executable(pravegagen main.cc source_digest.cc)
-pravegagen_add_directories(pravegagen cli commands fleet io)
+pravegagen_add_directories(pravegagen cli apply commands fleet io)
 target_compile_options(pravegagen PRIVATE ${PRAVEGAGEN_COLD_CODE_FLAGS})
 # The library's sources provide the tables of actions, formats and options (capi/interface.h) and the document reader.
 target_include_directories(pravegagen PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/libpravegagen/src)

@@ -30,8 +30,8 @@ ROOT = HERE.parent.parent
 BLOCK = re.compile(r"^(?:<!-- (.*?) -->\n)?```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 SHOWN_FILE = re.compile(r"(?:#|//) ([\w./-]+\.\w+)\n")
 # A script that bash is given here is one that pravegagen printed, and calls kubectl.
-# --from-cluster calls kubectl too; so does status, but where it is given what that printed.
-TOOL = re.compile(r"\b(?:kubectl|kustomize|helm3?|go|pkg-config)\b|^bash\b|--from-cluster|pravegagen status(?! --(?:live|check-job))", re.MULTILINE)
+# apply, --apply and --from-cluster call kubectl too. So does status, unless it reads a file.
+TOOL = re.compile(r"\b(?:kubectl|kustomize|helm3?|go|pkg-config)\b|^bash\b|--from-cluster|--apply|pravegagen apply|pravegagen status(?! --(?:live|check-job))", re.MULTILINE)
 NOT_RUN = "not run: "
 OUTPUT_OF = "output of: "
 PATIENCE = int(os.environ.get("PLANE_PATIENCE", "120"))
@@ -180,7 +180,7 @@ def check_pages(options, cluster):
             programs = {"pravegagen": options.pravegagen.resolve(), **(cluster.programs if cluster else {"kubectl": "/bin/false"})}
             shell = Shell(folder, programs, cluster.settings(folder) if cluster else {})
             prepare(shell, page, cluster and any(map(TOOL.search, commands)))
-            check(path, text, shell, {"go", "pkg-config", "bash", "--from-cluster", "pravegagen status", *cluster.programs} if cluster else set(), counts)
+            check(path, text, shell, {"go", "pkg-config", "bash", "--from-cluster", "--apply", "pravegagen apply", "pravegagen status", *cluster.programs} if cluster else set(), counts)
             if cluster:
                 # With large definitions the server needs long to describe itself to each kubectl.
                 shell.must("kubectl delete crd --all")

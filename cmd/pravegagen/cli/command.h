@@ -26,11 +26,13 @@ struct ExitCodeRow {
 };
 inline constexpr ExitCodeRow kExitCodes[] = {
     {kSuccess, "Success"},
-    {kDifferences, "Problems found (lint), differences found (diff, verify, adopt), change blocked (plan) or cluster not ready (status)"},
+    {kDifferences,
+     "Problems found (lint), differences found (diff, verify, adopt), change blocked or not confirmed (plan, apply) or cluster not ready "
+     "(status, apply)"},
     {kUsage, "Invalid command line"},
     {kInvalidInput, "Invalid input"},
     {kCannotReadOrWrite, "Cannot read or write a file, or kubectl failed"},
-    {kBlocked, "Cluster blocked, manual action required (status without --live)"},
+    {kBlocked, "Cluster blocked, manual action required (apply, status without --live)"},
     {kInternalFault, "Internal error"},
 };
 
@@ -85,6 +87,7 @@ struct Command {
 [[nodiscard]] Command verify_command();
 [[nodiscard]] Command diff_command();
 [[nodiscard]] Command plan_command();
+[[nodiscard]] Command apply_command();
 [[nodiscard]] Command teardown_command();
 [[nodiscard]] Command fn_command();
 [[nodiscard]] Command parameters_command();

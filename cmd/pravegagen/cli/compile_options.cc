@@ -54,6 +54,9 @@ pravegagen::Options compile_options(const Arguments& arguments) {
   options.overlays = arguments.list("overlay");
   options.settings = settings(arguments);
   options.old_settings = arguments.list("old-set");
+  options.accepted = arguments.list("accept");
+  options.restart = arguments.list("restart");
+  options.replace = arguments.list("replace");
   return options;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <boost/program_options.hpp>
+#include <charconv>
+#include <cstdint>
 #include <utility>
 
 #include "capi/interface.h"
@@ -167,12 +169,16 @@ Arguments parse_arguments(const Command& command, const std::vector<std::string>
     for (const OptionRow& row : command.options) {
       const po::variable_value& value = values[std::string(row.name)];
       if (value.empty()) continue;
+      const auto check = [&](const std::string& text) {
+        if (!takes(row, text)) throw UsageError("--" + std::string(row.name) + " must be " + spoken_choices(row) + ", got '" + text + "'");
+      };
       if (row.repeats) {
+        std::ranges::for_each(value.as<std::vector<std::string>>(), check);
         arguments.lists.emplace(row.name, value.as<std::vector<std::string>>());
         continue;
       }
       std::string text = row.value_name.empty() ? std::string() : value.as<std::string>();
-      if (!takes(row, text)) throw UsageError("--" + std::string(row.name) + " must be " + spoken_choices(row) + ", got '" + text + "'");
+      check(text);
       arguments.options.emplace(row.name, std::move(text));
     }
     if (values.count("operand") > 0) arguments.operands = values["operand"].as<std::vector<std::string>>();
@@ -189,6 +195,26 @@ Arguments parse_arguments(const Command& command, const std::vector<std::string>
     throw UsageError("unexpected argument '" + arguments.operands.front() + "'");
   }
   return arguments;
+}
+
+std::chrono::seconds duration_option(const Arguments& arguments, std::string_view name) {
+  constexpr std::int64_t kLargestNumber = 1'000'000;
+  const std::string_view text = arguments.value(name, "0s");
+  std::int64_t sum = 0;
+  const char* at = text.data();
+  const char* const end = at + text.size();
+  while (at != end) {
+    std::int64_t number = 0;
+    const auto [unit, error] = std::from_chars(at, end, number);
+    const std::int64_t seconds = unit == end ? 0 : *unit == 'h' ? 3600 : *unit == 'm' ? 60 : *unit == 's' ? 1 : 0;
+    if (error != std::errc() || number < 0 || number > kLargestNumber || seconds == 0) break;
+    sum += number * seconds;
+    at = unit + 1;
+  }
+  if (at != end || text.empty()) {
+    throw UsageError("--" + std::string(name) + " must be a duration such as 90s, 10m or 1h30m, got '" + std::string(text) + "'");
+  }
+  return std::chrono::seconds(sum);
 }
 
 std::string command_help(const Command& command) {

@@ -1,6 +1,7 @@
 // Command line to Arguments by the rows of a command, and help made of the same rows.
 #pragma once
 
+#include <chrono>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -23,6 +24,9 @@ class InvalidInput : public std::runtime_error {
 
 // Throws UsageError.
 [[nodiscard]] Arguments parse_arguments(const Command& command, const std::vector<std::string>& words);
+
+// Returns the value of an option such as --timeout=1h30m, or zero if the option is not set. Throws UsageError.
+[[nodiscard]] std::chrono::seconds duration_option(const Arguments& arguments, std::string_view name);
 
 [[nodiscard]] std::string command_help(const Command& command);
 

@@ -29,7 +29,6 @@ int run_plan(const Arguments& arguments) {
   if (arguments.has("scale")) return scale(arguments);
   pravegagen::Options options = compile_options(arguments);
   options.format = format_of(arguments, "plan");
-  options.accepted = arguments.list("accept");
   Inputs old;
   Inputs now;
   pravegagen::State state = pravegagen::State::resources;
@@ -43,7 +42,8 @@ Command plan_command() {
   return {"plan",
           "[FILE|DIR|-]...",
           "Show the ordered steps to update a cluster to match the input",
-          "Show the ordered steps to update a cluster to match the input. This command does not change the cluster.\n\n"
+          "Show the ordered steps to update a cluster to match the input. This command does not change the cluster. To carry out the plan, "
+          "use 'pravegagen apply'.\n\n"
           "The starting point is a previous version of the input (--old) or the live cluster (--from-cluster or --live). Without these "
           "options, the plan is for a first installation.\n\n"
           "A plan consists of stages. Each stage lists the objects to apply or delete, the conditions to wait for, the impact on "

@@ -1,4 +1,5 @@
-// kubectl as a process of its own, by whoever runs us: it finds the cluster and logs in. Its messages go to standard error.
+// Runs kubectl from PATH, without a shell. kubectl finds the cluster and authenticates. The user's kuberc preferences are disabled, because
+// they can change what a command does: for example, an interactive `delete` succeeds without deleting anything.
 #pragma once
 
 #include <functional>
@@ -10,7 +11,19 @@
 
 namespace cli {
 
-// Hands on what `kubectl WORD…` prints, as it comes.
-[[nodiscard]] Failure run_kubectl(std::vector<std::string> words, const std::function<void(std::string_view)>& take);
+using TakeBytes = std::function<void(std::string_view)>;
+
+struct KubectlCall {
+  std::vector<std::string> words;
+  TakeBytes take_output;
+  TakeBytes take_errors = {};  // If empty, kubectl writes to this process's standard error.
+  std::string_view input = {};
+  std::function<bool()> keep_waiting = {};  // Called several times per second. If it returns false, kubectl is killed.
+};
+
+[[nodiscard]] Failure run_kubectl(KubectlCall call);
+
+// Passes the output of `kubectl WORD...` to `take` as it arrives.
+[[nodiscard]] Failure run_kubectl(std::vector<std::string> words, const TakeBytes& take);
 
 }  // namespace cli

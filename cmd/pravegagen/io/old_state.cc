@@ -1,74 +1,69 @@
 #include "io/old_state.h"
 
-#include <algorithm>
-#include <array>
-#include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "cli/options.h"
 #include "io/kubectl.h"
+#include "plan/live_query.h"
 
 namespace cli {
 
 namespace {
 
-// Of these kinds all objects are read, since those count too that are not wanted any more. Kubernetes' role `view` may list them.
-constexpr auto kListed =
-    std::to_array<std::string_view>({"StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "ServiceAccount",
-                                     "PersistentVolumeClaim", "Job", "NetworkPolicy", "HorizontalPodAutoscaler"});
-constexpr std::string_view kListedNames = "sts,deploy,svc,cm,pdb,sa,pvc,job,netpol,hpa";
-
-// "Certificate.cert-manager.io/tls": other groups have kinds of the same names.
-std::string kubectl_name(const pravegagen::Object& object) {
-  const std::size_t slash = object.api_version.find('/');
-  std::string out(object.kind);
-  if (slash != std::string_view::npos) out.append(".").append(object.api_version.substr(0, slash));
-  return out.append("/").append(object.name);
-}
-
-Failure add_objects(const std::string& namespace_, std::vector<std::string> words, Inputs& live) {
-  words.insert(words.begin(), "get");
-  words.insert(words.end(), {"-o", "json"});
-  if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
-  std::string& text = live.texts.emplace_back();
-  Failure failure = run_kubectl(std::move(words), [&](std::string_view bytes) { text += bytes; });
-  if (!text.empty()) live.list.push_back({"<kubectl>", text});
-  return failure;
-}
-
-// Resources with errors have no objects, so nobody is asked.
 Failure ask_kubectl(const Inputs& resources, pravegagen::Options options, Inputs& live) {
   options.format = pravegagen::Format::yaml;
-  const pravegagen::Result rendered = pravegagen::render(resources.list, options);
-  struct Question {
-    bool lists = false;
-    std::vector<std::string> names;  // of the other kinds: Secrets of others are not read
+  // Invalid input renders no objects, so kubectl is not run.
+  const auto get = [](const std::string& namespace_, std::vector<std::string> words, std::string& output) {
+    if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
+    return run_kubectl(std::move(words), [&](std::string_view bytes) { output += bytes; });
   };
-  std::map<std::string, Question> questions;  // by namespace
-  for (const pravegagen::Object& object : rendered.objects()) {
-    Question& question = questions[std::string(object.namespace_)];
-    if (std::find(kListed.begin(), kListed.end(), object.kind) == kListed.end()) {
-      question.names.push_back(kubectl_name(object));
-    } else {
-      question.lists = true;
-    }
-  }
-  for (auto& [namespace_, question] : questions) {
-    if (question.lists) {
-      if (Failure failure = add_objects(namespace_, {std::string(kListedNames)}, live)) return failure;
-    }
-    if (question.names.empty()) continue;
-    question.names.emplace_back("--ignore-not-found");
-    if (Failure failure = add_objects(namespace_, std::move(question.names), live)) return failure;
-  }
-  if (live.list.empty()) live.list.push_back({"<kubectl>", ""});  // which is no first installation
-  return std::nullopt;
+  return read_live_objects(object_names(pravegagen::render(resources.list, options)), get, live);
 }
 
 }  // namespace
+
+std::string kubectl_type(std::string_view api_version, std::string_view kind) {
+  const std::size_t slash = api_version.find('/');
+  return slash == std::string_view::npos ? std::string(kind) : std::string(kind) + "." + std::string(api_version.substr(0, slash));
+}
+
+std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered) {
+  std::vector<pvg::ComparedObject> out;
+  for (const pravegagen::Object& object : rendered.objects()) {
+    out.push_back(
+        {std::string(object.api_version), std::string(object.kind), std::string(object.namespace_), std::string(object.name), nullptr, {}});
+  }
+  return out;
+}
+
+Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const KubectlGet& get, Inputs& live) {
+  std::string kinds;
+  for (const pvg::ListedKind& kind : pvg::kListedKinds) kinds.append(kinds.empty() ? "" : ",").append(kind.short_name);
+  const auto add = [&](const std::string& namespace_, std::vector<std::string> words) {
+    words.insert(words.begin(), "get");
+    words.insert(words.end(), {"-o", "json"});
+    std::string& text = live.texts.emplace_back();
+    Failure failure = get(namespace_, std::move(words), text);
+    if (!text.empty()) live.list.push_back({"<kubectl>", text});
+    return failure;
+  };
+  for (const pvg::LiveQuery& query : pvg::live_queries(rendered)) {
+    if (query.lists) {
+      if (Failure failure = add(query.namespace_, {kinds})) return failure;
+    }
+    if (query.named.empty()) continue;
+    std::vector<std::string> names;
+    for (const pvg::ComparedObject* object : query.named)
+      names.push_back(kubectl_type(object->api_version, object->kind) + "/" + object->name);
+    names.emplace_back("--ignore-not-found");
+    if (Failure failure = add(query.namespace_, std::move(names))) return failure;
+  }
+  // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
+  if (live.list.empty()) live.list.push_back({"<kubectl>", ""});
+  return std::nullopt;
+}
 
 bool has_old_state(const Arguments& arguments) {
   const bool is_named = arguments.has("old") || arguments.has("live");

@@ -1,0 +1,189 @@
+#include "apply/run_plan.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "apply/operations.h"
+#include "apply/session.h"
+#include "cli/compile_options.h"
+#include "cli/messages.h"
+#include "cli/print_result.h"
+#include "compare/live_objects.h"
+#include "io/inputs.h"
+#include "io/old_state.h"
+#include "plan/live_query.h"
+#include "plan/stages.h"
+#include "text/printable.h"
+#include "text/trim.h"
+
+namespace cli {
+
+namespace {
+
+using pvg::Risk;
+using pvg::Value;
+
+Risk risk_of_stage(const Value& stage) {
+  for (const Risk risk : {Risk::none, Risk::rolling, Risk::disruptive, Risk::irreversible}) {
+    if (stage.text_at("risk") == risk_text(risk)) return risk;
+  }
+  return Risk::data_loss;
+}
+
+std::string stage_heading(const Value& stage) { return pvg::concat({stage.text_at("title"), " [", risk_label(risk_of_stage(stage)), "]"}); }
+
+// Unlike the output of `plan`, this text omits the shell commands and the rollback steps, which apply does not run.
+std::string plan_outline(const Value& plan) {
+  std::string out = at(plan, "stages").empty() ? "No changes are needed.\n" : "";
+  std::size_t number = 0;
+  for (const Value& stage : items(at(plan, "stages"))) {
+    out += "\n" + std::to_string(++number) + ". " + pvg::printable(stage_heading(stage)) + "\n";
+    for (const Value& note : items(at(stage, "notes"))) out += "  Note: " + pvg::printable(note.string()) + "\n";
+    for (const std::string_view list : {"actions", "gates"}) {
+      for (const Value& action : items(at(stage, list))) out += "  " + pvg::printable(action.text_at("what")) + "\n";
+    }
+  }
+  for (const Value& note : items(at(plan, "notes"))) out += "\nNote: " + pvg::printable(note.string()) + "\n";
+  return number == 0 ? out : out + "\n";
+}
+
+// Returns whether the user was asked. Throws Stopped unless the plan may run.
+bool confirm_plan(const Value& plan, const Arguments& arguments) {
+  Risk highest = Risk::none;
+  for (const Value& stage : items(at(plan, "stages"))) highest = std::max(highest, risk_of_stage(stage));
+  if (highest == Risk::none || arguments.has("yes")) return false;
+  const std::string effect = highest == Risk::rolling        ? "restarts pods"
+                             : highest == Risk::disruptive   ? "is disruptive"
+                             : highest == Risk::irreversible ? "cannot be undone"
+                                                             : "permanently deletes data";
+  if (!is_terminal(STDIN_FILENO)) {
+    throw Stopped(kDifferences,
+                  "nothing was changed: the plan " + effect + ", and there is no terminal to ask for confirmation; to confirm, pass --yes");
+  }
+  const bool needs_word = highest == Risk::data_loss;
+  print_messages("This plan " + effect + (needs_word ? ". To continue, type 'yes': " : ". Continue? [y/N] "));
+  std::string line;
+  for (char c = 0; read(STDIN_FILENO, &c, 1) == 1 && c != '\n';) line += c;
+  const std::string answer = pvg::lower_case(pvg::trim(line));
+  if (answer != "yes" && (needs_word || answer != "y")) throw Stopped(kDifferences, "nothing was changed: the plan was not confirmed");
+  return true;
+}
+
+std::string namespaces_text(const std::vector<pvg::ComparedObject>& rendered, const Session& session) {
+  std::vector<std::string> names;
+  for (const pvg::LiveQuery& query : pvg::live_queries(rendered)) {
+    std::string name = query.namespace_.empty() ? session.default_namespace() : query.namespace_;
+    if (name.empty()) name = "of this pod";
+    if (query.lists && std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+  }
+  return (names.size() == 1 ? "namespace " : "namespaces ") + pvg::join(names, ", ");
+}
+
+void reject_operator_cluster(const std::vector<pvg::ComparedObject>& rendered, const Inputs& live) {
+  std::vector<pvg::Document> documents;
+  for (const std::string& text : live.texts) {
+    if (!pvg::trim(text).empty()) documents.push_back({0, 0, parse_json(text), {}});
+  }
+  pvg::Diagnostics reported_by_plan;
+  const std::string owner = operator_owner(rendered, live_objects(documents, reported_by_plan));
+  if (owner.empty()) return;
+  throw Stopped(kDifferences, "nothing was changed: an operator manages this cluster through " + pvg::printable(owner) +
+                                  " and would undo the changes; to take over the cluster, see 'pravegagen adopt --help'");
+}
+
+void run_stage(Session& session, const Value& stage) {
+  for (const std::string_view list : {"actions", "gates"}) {
+    for (const Value& action : items(at(stage, list))) {
+      session.display().begin_step(action.text_at("what"));
+      const bool continues = perform_action(session, action);
+      session.display().end_step(true);
+      if (!continues) return;
+    }
+  }
+}
+
+int run_stages(Session& session, const Value::List& stages) {
+  if (stages.empty()) return kSuccess;
+  catch_signals();
+  for (std::size_t i = 0; i < stages.size(); ++i) {
+    const std::string position = std::to_string(i + 1) + " of " + std::to_string(stages.size());
+    session.display().begin_stage("Stage " + position + ": " + stage_heading(stages[i]));
+    try {
+      run_stage(session, stages[i]);
+    } catch (const Stopped& stop) {
+      session.display().end_step(false);
+      print_note("stopped in stage " + position + ": " + stop.what() + "\nTo continue, run the same command again." +
+                 (at(stages[i], "rollback").empty() ? "" : " To roll back this stage, run it with the previous input."));
+      raise_caught_signal();
+      return stop.code();
+    }
+  }
+  print_messages("All stages are complete.\n");
+  return kSuccess;
+}
+
+int plan_and_run_inputs(const Arguments& arguments, const Planner& planner, Session& session, const Inputs& inputs,
+                        pravegagen::Options options) {
+  const pravegagen::Result result = pravegagen::render(inputs.list, options);
+  if (!result.ok()) return print_result(result, arguments);
+  const std::vector<pvg::ComparedObject> rendered = object_names(result);
+  const std::string cluster = session.open();
+  print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(rendered, session)) + "\n");
+  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, std::string& output) {
+    return session.run_once(namespace_, std::move(words), output);
+  };
+  options.format = pravegagen::Format::json;
+  // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
+  for (std::optional<std::string> confirmed;;) {
+    Inputs live;
+    if (const Failure failure = read_live_objects(rendered, get, live)) return io_failure(*failure);
+    reject_operator_cluster(rendered, live);
+    const pravegagen::Result planned = planner(live.list, inputs.list, options);
+    if (!planned.ok() || planned.finding_count() > 0) {
+      options.format = pravegagen::Format::text;
+      return print_result(planner(live.list, inputs.list, options), arguments);
+    }
+    const Value plan = parse_json(std::string(planned.output()));
+    if (confirmed == planned.output()) return run_stages(session, items(at(plan, "stages")));
+    if (confirmed) {
+      print_note("the cluster has changed in the meantime; this is the new plan");
+    } else {
+      print_diagnostics(planned, arguments);
+    }
+    if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan), "<stdout>")) return io_failure(*failure);
+    if (!confirm_plan(plan, arguments)) return run_stages(session, items(at(plan, "stages")));
+    confirmed = planned.output();
+    session.restart_timeout();
+  }
+}
+
+}  // namespace
+
+std::vector<OptionRow> execution_options() {
+  return {{"yes", "y", "", "", "Do not ask for confirmation"},
+          {"context", "", "NAME", "", "Name of the kubeconfig context to use"},
+          {"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"},
+          {"timeout", "", "DURATION", "",
+           "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}};
+}
+
+int plan_and_run(const Arguments& arguments, const Planner& planner) {
+  Display display(wants_color(arguments, STDERR_FILENO));
+  Session session(arguments, display);
+  pravegagen::Options options = compile_options(arguments);
+  if (const ExitCode code = add_image_lock(arguments, options); code != kSuccess) return code;
+  Inputs inputs;
+  if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
+  try {
+    return plan_and_run_inputs(arguments, planner, session, inputs, std::move(options));
+  } catch (const Stopped& stop) {
+    print_note(stop.what());
+    return stop.code();
+  }
+}
+
+}  // namespace cli

@@ -1,0 +1,21 @@
+// The flow that `apply` and `teardown --apply` share: name the cluster, read it, show the plan, ask for confirmation, and run the stages.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "cli/command.h"
+#include "pravegagen/pravegagen.hpp"
+
+namespace cli {
+
+// Returns --yes, --context, --kubeconfig and --timeout.
+[[nodiscard]] std::vector<OptionRow> execution_options();
+
+using Planner = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& live, const std::vector<pravegagen::Input>& inputs,
+                                                 const pravegagen::Options& options)>;
+
+// Returns the exit code. Throws UsageError.
+[[nodiscard]] int plan_and_run(const Arguments& arguments, const Planner& planner);
+
+}  // namespace cli

@@ -1,0 +1,174 @@
+#include "apply/session.h"
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <thread>
+#include <utility>
+
+#include "cli/options.h"
+#include "value/reader.h"
+
+namespace cli {
+
+namespace {
+
+// A broken connection can make kubectl hang. Its own --request-timeout is not used, because that flag disables in-cluster configuration.
+constexpr std::chrono::seconds kCallLimit(90);
+constexpr std::chrono::seconds kProbeLimit(15);
+constexpr std::chrono::minutes kReconnectLimit(2);
+
+volatile std::sig_atomic_t caught_signal = 0;
+
+void note_signal(int number) { caught_signal = number; }
+
+}  // namespace
+
+pvg::Value parse_json(std::string text) {
+  std::vector<pvg::Document> documents;
+  pvg::Diagnostics diagnostics;
+  pvg::read_documents({"<kubectl>", std::move(text)}, 0, documents, diagnostics);
+  if (diagnostics.has_errors())
+    throw Stopped(kCannotReadOrWrite, "cannot parse the output of kubectl: " + diagnostics.all().front().message);
+  return documents.empty() ? pvg::Value() : std::move(documents.front().root);
+}
+
+void catch_signals() {
+  for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
+    // A signal that the caller ignores, as nohup does, stays ignored.
+    if (std::signal(number, note_signal) == SIG_IGN) std::signal(number, SIG_IGN);
+  }
+}
+
+void raise_caught_signal() {
+  if (caught_signal == 0) return;
+  std::signal(caught_signal, SIG_DFL);
+  std::raise(caught_signal);
+}
+
+Session::Session(const Arguments& arguments, Display& display)
+    : display_(display), context_(arguments.value("context")), timeout_(duration_option(arguments, "timeout")) {
+  for (const std::string name : {"kubeconfig", "context"}) {
+    if (!arguments.has(name)) continue;
+    // kubectl treats an empty value, such as an unset shell variable, as the default cluster.
+    if (arguments.value(name).empty()) throw UsageError("--" + name + " must not be empty");
+    flags_.push_back("--" + name + "=" + std::string(arguments.value(name)));
+  }
+  restart_timeout();
+}
+
+std::string Session::open() {
+  const Reply reply = call({}, {"config", "view", "--minify", "-o", "json"}, {}, kCallLimit);
+  if (reply.failure) {
+    // In a pod, kubectl needs no kubeconfig: it uses the pod's ServiceAccount and namespace.
+    if (flags_.empty() && !reply.errors.empty() && std::getenv("KUBERNETES_SERVICE_HOST") != nullptr) return "the in-cluster configuration";
+    display_.print_output(reply.errors);
+    throw Stopped(kCannotReadOrWrite, *reply.failure);
+  }
+  const pvg::Value config = parse_json(reply.output);
+  for (const pvg::Value& context : items(at(config, "contexts"))) {
+    if (context_.empty()) flags_.push_back("--context=" + std::string(context.text_at("name")));
+    context_ = context.text_at("name");
+    default_namespace_ = at(context, "context").text_at("namespace");
+  }
+  if (default_namespace_.empty()) default_namespace_ = "default";
+  std::string out = "context " + context_;
+  for (const pvg::Value& cluster : items(at(config, "clusters"))) out.append(", server ").append(at(cluster, "cluster").text_at("server"));
+  return out;
+}
+
+Failure Session::run_once(std::string_view namespace_, Words words, std::string& output) {
+  Reply reply = call(namespace_, std::move(words), {}, std::nullopt, false);
+  output = std::move(reply.output);
+  return reply.failure;
+}
+
+Session::Reply Session::attempt(std::string_view namespace_, const Words& words, std::string_view input) {
+  const std::optional<Clock::duration> limit = words.front() == "exec" ? std::nullopt : std::optional<Clock::duration>(kCallLimit);
+  while (true) {
+    Reply reply = call(namespace_, words, input, limit);
+    if (!reply.failure) return reply;
+    const Clock::time_point failed_at = Clock::now();
+    while (call({}, {"get", "--raw=/version"}, {}, kProbeLimit).failure) {
+      if (!is_disconnected_) {
+        display_.print_output(reply.errors);
+        display_.set_detail("Cannot reach the API server; retrying");
+      }
+      is_disconnected_ = true;
+      if (Clock::now() - failed_at > kReconnectLimit) throw Stopped(kCannotReadOrWrite, "lost the connection to the API server");
+      sleep(std::chrono::seconds(1));
+    }
+    if (!std::exchange(is_disconnected_, false)) return reply;
+    display_.set_detail("Reconnected to the API server");
+  }
+}
+
+std::string Session::run(std::string_view namespace_, const Words& words, std::string_view input) {
+  constexpr int kAttempts = 4;
+  for (int count = 1;; ++count) {
+    Reply reply = attempt(namespace_, words, input);
+    if (!reply.failure || count == kAttempts) display_.print_output(reply.errors);
+    if (!reply.failure) return std::move(reply.output);
+    if (count == kAttempts) throw Stopped(kCannotReadOrWrite, *reply.failure);
+    sleep(count * std::chrono::milliseconds(500));
+  }
+}
+
+std::vector<pvg::Value> Session::get(std::string_view namespace_, Words words) {
+  words.insert(words.begin(), "get");
+  words.insert(words.end(), {"--ignore-not-found", "-o", "json"});
+  const pvg::Value found = parse_json(run(namespace_, words));
+  if (found.is_null()) return {};
+  if (found.text_at("kind") != "List") return {found};
+  const pvg::Value::List& list = items(at(found, "items"));
+  std::vector<pvg::Value> out(list.begin(), list.end());
+  return out;
+}
+
+void Session::sleep(Clock::duration duration) {
+  constexpr std::chrono::milliseconds kSlice(100);
+  for (const Clock::time_point end = Clock::now() + duration; Clock::now() < end;) {
+    stop_if_required();
+    display_.redraw();
+    std::this_thread::sleep_for(kSlice);
+  }
+}
+
+void Session::restart_timeout() {
+  constexpr std::chrono::hours kLongestTimeout(24 * 365);
+  deadline_ = Clock::now() + std::min<std::chrono::seconds>(timeout_, kLongestTimeout);
+}
+
+Session::Reply Session::call(std::string_view namespace_, Words words, std::string_view input, std::optional<Clock::duration> limit,
+                             bool captures_errors) {
+  stop_if_required();
+  if (namespace_.empty()) namespace_ = default_namespace_;
+  Words flags = flags_;
+  if (!namespace_.empty()) flags.insert(flags.end(), {"-n", std::string(namespace_)});
+  // Everything after the "--" of exec belongs to the command in the container.
+  words.insert(std::ranges::find(words, "--"), flags.begin(), flags.end());
+  Reply reply;
+  const Clock::time_point start = Clock::now();
+  KubectlCall kubectl{std::move(words), [&](std::string_view bytes) { reply.output += bytes; }};
+  if (captures_errors) kubectl.take_errors = [&](std::string_view bytes) { reply.errors += bytes; };
+  kubectl.input = input;
+  kubectl.keep_waiting = [&] {
+    display_.redraw();
+    return !must_stop() && (!limit || Clock::now() - start < *limit);
+  };
+  reply.failure = run_kubectl(std::move(kubectl));
+  if (reply.failure) stop_if_required();
+  return reply;
+}
+
+bool Session::must_stop() const { return caught_signal != 0 || (has_timeout() && Clock::now() >= deadline_); }
+
+void Session::stop_if_required() const {
+  if (!must_stop()) return;
+  if (caught_signal != 0) throw Stopped(kDifferences, "interrupted");
+  const std::string message = "timed out after " + duration_text(timeout_);
+  throw is_disconnected_ ? Stopped(kCannotReadOrWrite, message + " without a connection to the API server")
+                         : Stopped(kDifferences, message);
+}
+
+}  // namespace cli

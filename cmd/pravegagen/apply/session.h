@@ -1,0 +1,88 @@
+// The connection to one Kubernetes cluster while a plan runs. It pins the kubectl context, retries after a lost connection, and stops at
+// the deadline or on a signal.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "apply/display.h"
+#include "cli/command.h"
+#include "io/files.h"
+#include "io/kubectl.h"
+#include "value/value.h"
+
+namespace cli {
+
+// Thrown when the plan cannot continue.
+class Stopped : public std::runtime_error {
+ public:
+  Stopped(ExitCode code, const std::string& message) : std::runtime_error(message), code_(code) {}
+  [[nodiscard]] ExitCode code() const { return code_; }
+
+ private:
+  ExitCode code_;
+};
+
+// Returns a null value for empty text. Throws Stopped if the text is not JSON.
+[[nodiscard]] pvg::Value parse_json(std::string text);
+
+// After this call, SIGINT, SIGTERM and SIGHUP make the session throw Stopped instead of ending the process.
+void catch_signals();
+// Ends the process with the signal that was caught, if any, so that a calling shell stops too.
+void raise_caught_signal();
+
+// In all methods, an empty namespace means the default namespace of the context.
+class Session {
+ public:
+  using Clock = std::chrono::steady_clock;
+  using Words = std::vector<std::string>;
+
+  struct Reply {
+    Failure failure;
+    std::string output;
+    std::string errors;
+  };
+
+  // Reads --context, --kubeconfig and --timeout. Throws UsageError.
+  Session(const Arguments& arguments, Display& display);
+
+  // Pins the context and its default namespace, so that `kubectl config use-context` in another terminal cannot redirect the plan. Returns
+  // the context and the server, for the user.
+  [[nodiscard]] std::string open();
+  [[nodiscard]] const std::string& default_namespace() const { return default_namespace_; }
+
+  // Runs kubectl once, with this process's standard error, where an authentication plugin can show its instructions.
+  [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, std::string& output);
+  // Runs kubectl, and repeats the command after a lost connection. The reply has a failure if the API server rejected the command.
+  [[nodiscard]] Reply attempt(std::string_view namespace_, const Words& words, std::string_view input = {});
+  // Like attempt(), but also retries a rejected command a few times, because it can conflict with a controller. Throws Stopped if it fails.
+  std::string run(std::string_view namespace_, const Words& words, std::string_view input = {});
+  // Runs `kubectl get WORD...` and returns the objects that exist.
+  [[nodiscard]] std::vector<pvg::Value> get(std::string_view namespace_, Words words);
+
+  void sleep(Clock::duration duration);
+  // Starts the time limit of --timeout again. The time that a user takes to confirm the plan does not count.
+  void restart_timeout();
+  [[nodiscard]] bool has_timeout() const { return timeout_.count() > 0; }
+  [[nodiscard]] Display& display() { return display_; }
+
+ private:
+  [[nodiscard]] Reply call(std::string_view namespace_, Words words, std::string_view input, std::optional<Clock::duration> limit,
+                           bool captures_errors = true);
+  [[nodiscard]] bool must_stop() const;
+  void stop_if_required() const;
+
+  Display& display_;
+  Words flags_;
+  std::string context_;
+  std::string default_namespace_;
+  std::chrono::seconds timeout_;
+  Clock::time_point deadline_;
+  bool is_disconnected_ = false;
+};
+
+}  // namespace cli

@@ -1,0 +1,228 @@
+"""run.py PRAVEGAGEN [TEST...]: tests `apply` and `teardown --apply` against fake_kubectl.py, which is the only program on their PATH."""
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import pathlib
+import pty
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from collections.abc import Callable
+from typing import Any
+
+import fake_kubectl
+
+HERE = pathlib.Path(__file__).resolve().parent
+PRAVEGAGEN = pathlib.Path(sys.argv.pop(1)).resolve()
+ZOOKEEPER = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk}\nspec: {replicas: 3}\n"
+ROLLING = "--set=ZookeeperCluster.spec.config.tickTime=3000"
+
+
+class ApplyTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "bin").mkdir()
+        self.kubectl = self.folder / "bin/kubectl"
+        self.kubectl.write_text(f"#!{sys.executable} -IS\n{(HERE / 'fake_kubectl.py').read_text()}")
+        self.kubectl.chmod(0o755)
+        self.put("zk.yaml", ZOOKEEPER)
+        self.env = {**os.environ, "PATH": str(self.folder / "bin"), "TERM": "xterm"}
+        for name in ("KUBERC", "KUBERNETES_SERVICE_HOST", "NO_COLOR"):
+            self.env.pop(name, None)
+
+    def put(self, name: str, text: str = "") -> None:
+        (self.folder / name).write_text(text)
+
+    def start(self, *words: str, terminal: int | None = None) -> subprocess.Popen[str]:
+        self.put("calls")
+        output = subprocess.PIPE if terminal is None else terminal
+        return subprocess.Popen([PRAVEGAGEN, *words, "zk.yaml"], cwd=self.folder, env=self.env, text=True,
+                                stdin=subprocess.DEVNULL if terminal is None else terminal, stdout=output, stderr=output)
+
+    def expect(self, code: int, *words: str) -> tuple[str, str]:
+        """Returns standard output and standard error."""
+        with self.start(*words) as process:
+            output, errors = process.communicate(timeout=120)
+        self.assertEqual(process.returncode, code, output + errors)
+        return output, errors
+
+    def on_terminal(self, code: int, words: list[str], answers: list[str], while_asked: Callable[[], object] = lambda: None) -> str:
+        """Types one answer at each prompt, and returns what the terminal received."""
+        controller, terminal = pty.openpty()
+        screen, asked = "", 0
+        with self.start(*words, terminal=terminal) as process, open(controller, "r+b", buffering=0) as keyboard:
+            os.close(terminal)
+            with contextlib.suppress(OSError):  # Linux reports the end of a terminal's output as an error.
+                while chunk := keyboard.read(4096):
+                    screen += chunk.decode()
+                    if len(re.findall(r"\[y/N\] |type 'yes': ", screen)) > asked:
+                        while_asked()
+                        keyboard.write(f"{answers[asked]}\n".encode())
+                        asked += 1
+        self.assertEqual((process.returncode, asked), (code, len(answers)), screen)
+        return screen
+
+    def calls(self) -> list[str]:
+        return (self.folder / "calls").read_text().splitlines()
+
+    def writes(self) -> list[str]:
+        return [call for call in self.calls() if call.split()[1] in fake_kubectl.WRITES]
+
+    def objects(self) -> dict[str, Any]:
+        return dict(json.loads((self.folder / "cluster.json").read_text()))
+
+    def assert_up_to_date(self, *words: str) -> None:
+        self.assertEqual(self.expect(0, "apply", *words)[0], "No changes are needed.\n")
+        self.assertEqual(self.writes(), [])
+
+    def test_installs_into_an_empty_namespace_without_confirmation(self) -> None:
+        output, errors = self.expect(0, "apply")
+        self.assertIn("first installation", output)
+        self.assertTrue(errors.startswith("Using context test, server https://fake, namespace streams\nStage 1 of "), errors)
+        self.assertNotIn("\033", output + errors)
+        self.assertEqual(self.objects()["StatefulSet/zk"]["metadata"]["namespace"], "streams")
+        self.assert_up_to_date()
+
+    def test_pins_the_context_and_disables_kuberc_in_every_command(self) -> None:
+        self.expect(0, "apply")
+        for call in self.calls()[1:]:
+            self.assertRegex(call, "^KUBERC=off .* --context=test -n streams")
+        for command in (["status"], ["diff", "--from-cluster"]):
+            with self.start(*command) as process:
+                process.communicate()
+            self.assertEqual({call.split()[0] for call in self.calls()}, {"KUBERC=off"})
+
+    def test_passes_context_kubeconfig_and_namespace(self) -> None:
+        errors = self.expect(0, "apply", "--context=other", "--kubeconfig=my config", "-n", "prod")[1]
+        self.assertIn("Using context other, server https://fake, namespace prod\n", errors)
+        for call in self.calls()[1:]:
+            self.assertIn("--kubeconfig=my config --context=other -n prod", call)
+
+    def test_reads_every_kind_that_the_input_renders(self) -> None:
+        monitoring = "--set=RenderConfig.spec.monitoring.podMonitor=true"
+        self.expect(0, "apply", monitoring)
+        self.assertIn("PodMonitor/zk", self.objects())
+        self.assert_up_to_date(monitoring)
+
+    def test_needs_yes_without_a_terminal(self) -> None:
+        self.expect(0, "apply")
+        output, errors = self.expect(1, "apply", ROLLING)
+        self.assertIn("[rolling update]", output)
+        self.assertIn("pass --yes", errors)
+        self.assertEqual(self.writes(), [])
+        self.expect(0, "apply", ROLLING, "--yes")
+        self.assert_up_to_date(ROLLING)
+
+    def test_asks_on_a_terminal_and_shows_progress(self) -> None:
+        self.expect(0, "apply")
+        for answer in ("", "n", "yesterday", "\x04"):
+            self.assertIn("not confirmed", self.on_terminal(1, ["apply", ROLLING], [answer]))
+            self.assertEqual(self.writes(), [])
+        screen = self.on_terminal(0, ["apply", ROLLING], ["y"])
+        self.assertRegex(screen, r"\r  [-|/\\] +Update StatefulSet/zk\033\[K")
+        self.assertIn("done\033[0m  Update StatefulSet/zk", screen)
+        self.assert_up_to_date(ROLLING)
+
+    def test_asks_again_if_the_cluster_changes_during_the_prompt(self) -> None:
+        self.expect(0, "apply")
+        changed = json.dumps({key: obj for key, obj in self.objects().items() if obj["kind"] != "PodDisruptionBudget"})
+        screen = self.on_terminal(1, ["apply", ROLLING], ["y", "n"], lambda: self.put("cluster.json", changed))
+        self.assertIn("the cluster has changed", screen)
+        self.assertEqual(self.writes(), [])
+
+    def test_does_not_run_a_blocked_plan(self) -> None:
+        self.expect(0, "apply")
+        output = self.expect(1, "apply", "--yes", "--set=ZookeeperCluster.spec.storageType=ephemeral")[0]
+        self.assertIn("Cannot create a plan", output)
+        self.assertEqual(self.writes(), [])
+
+    def test_does_not_touch_the_cluster_of_an_operator(self) -> None:
+        rendered = json.loads(self.expect(0, "render", "--mode=operator", "-n", "streams", "-o", "list")[0])
+        for obj in rendered["items"]:
+            obj["metadata"]["ownerReferences"] = [{"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "name": "zk"}]
+        self.put("cluster.json", json.dumps({f"{obj['kind']}/{obj['metadata']['name']}": obj for obj in rendered["items"]}))
+        for command in (["apply"], ["teardown", "--apply"]):
+            output, errors = self.expect(1, *command, "--yes")
+            self.assertIn("an operator manages this cluster through ZookeeperCluster/zk", errors)
+            self.assertEqual((output, self.writes()), ("", []))
+        self.assertNotIn("first installation", self.expect(0, "plan", "--from-cluster")[0])
+
+    def test_reports_a_missing_kubectl_and_an_unknown_context(self) -> None:
+        self.assertIn("cannot locate context unknown", self.expect(4, "apply", "--context=unknown")[1])
+        self.kubectl.unlink()
+        self.assertEqual(self.expect(4, "apply"), ("", "pravegagen: cannot run 'kubectl': No such file or directory\n"))
+
+    def test_rejects_bad_flags_and_input_before_it_runs_kubectl(self) -> None:
+        for code, *words in ((2, "apply", "--timeout=10"), (2, "apply", "--timeout=-1s"), (2, "apply", "--context", ""),
+                             (2, "apply", "--kubeconfig", ""), (2, "apply", "--restart=bookies"), (2, "apply", "--old=zk.yaml"),
+                             (2, "teardown", "--yes"), (2, "teardown", "--apply", "-o", "script"),
+                             (3, "apply", "--set=ZookeeperCluster.spec.replicas=many")):
+            with self.subTest(words):
+                self.assertEqual(self.expect(code, *words)[0], "")
+                self.assertEqual(self.calls(), [])
+
+    def test_stops_at_the_timeout_and_continues(self) -> None:
+        self.put("hang")
+        self.assertIn("timed out after 2s", self.expect(1, "apply", "--timeout=2s")[1])
+        (self.folder / "hang").rename(self.folder / "unready")
+        errors = self.expect(1, "apply", "--timeout=5s")[1]
+        self.assertIn("timed out after 5s\nTo continue, run the same command again.", errors)
+        (self.folder / "unready").unlink()
+        self.expect(0, "apply")
+        self.assert_up_to_date()
+
+    def test_stops_on_a_signal(self) -> None:
+        self.put("unready")
+        for number in (signal.SIGINT, signal.SIGTERM):
+            signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell starts a background job with SIGINT ignored.
+            with self.start("apply") as process:
+                assert process.stderr
+                self.assertIn("    Pods ready: 0 of 3\n", iter(process.stderr.readline, ""))
+                process.send_signal(number)
+                self.assertIn("interrupted\nTo continue, run the same command again.", process.stderr.read())
+            self.assertEqual(process.returncode, -number)
+
+    def test_survives_a_short_loss_of_the_connection(self) -> None:
+        self.put("offline", "3")
+        self.assertIn("Reconnected to the API server", self.expect(0, "apply")[1])
+        self.assert_up_to_date()
+
+    def test_stops_after_a_long_loss_of_the_connection_and_continues(self) -> None:
+        self.put("offline", "1000")
+        errors = self.expect(4, "apply", "--timeout=5s")[1]
+        self.assertIn("The connection to the server was refused", errors)
+        self.assertIn("without a connection to the API server", errors)
+        (self.folder / "disconnected").unlink()
+        self.expect(0, "apply")
+        self.assert_up_to_date()
+
+    def test_shows_why_the_api_server_rejects_a_write(self) -> None:
+        self.put("reject")
+        self.assertEqual(self.expect(4, "apply")[1].count("Error from server (Forbidden): not allowed"), 1)
+
+    def test_shows_the_log_of_a_failed_job(self) -> None:
+        self.expect(0, "apply")
+        self.put("fail-jobs")
+        errors = self.expect(5, "apply", "--yes", "--set=ZookeeperCluster.spec.replicas=5")[1]
+        self.assertRegex(errors, r"the last line of the log\n.*Job/\S+ failed")
+        self.assertEqual(self.objects()["StatefulSet/zk"]["spec"]["replicas"], 3)
+
+    def test_teardown_needs_confirmation_and_can_run_again(self) -> None:
+        self.expect(0, "apply")
+        self.expect(1, "teardown", "--apply")
+        self.assertEqual(self.writes(), [])
+        self.assertIn("permanently deletes data", self.on_terminal(1, ["teardown", "--apply", "--delete-data"], ["y"]))
+        self.assertEqual(self.writes(), [])
+        self.on_terminal(0, ["teardown", "--apply", "--delete-data"], ["yes"])
+        self.assertEqual(self.objects(), {})
+        self.expect(0, "teardown", "--apply", "--delete-data", "--yes")
+        self.assertEqual(self.writes(), [])
+
+
+if __name__ == "__main__":
+    unittest.main()
