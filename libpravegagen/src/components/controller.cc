@@ -91,6 +91,15 @@ kube::Service external_service(const ExternalServiceModel& external, const Contr
   return out;
 }
 
+kube::Service peer_service(const ControllerModel& model) {
+  kube::Service out = service(model);
+  out.metadata = build::metadata(model.peer_service, model.workload, model.workload.labels.object);
+  out.type.clear();
+  out.cluster_ip = "None";
+  out.publish_not_ready_addresses = true;
+  return out;
+}
+
 }  // namespace
 
 void add_controller(const ControllerModel& model, Graph& graph) {
@@ -100,6 +109,7 @@ void add_controller(const ControllerModel& model, Graph& graph) {
   build::add_account(model.workload, Component::controller, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));
   add(Role::service, service(model));
+  if (!model.peer_service.empty()) add(Role::headless_service, peer_service(model));
   if (model.external_service) add(Role::external_service, external_service(*model.external_service, model));
   add(Role::disruption_budget, build::disruption_budget(model.workload));
   add(Role::workload, deployment(model));

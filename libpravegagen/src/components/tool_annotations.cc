@@ -57,7 +57,9 @@ std::vector<int> waves_of(const Graph& graph) {
 
 // What Flux would take for a variable of its own and replace, or refuse.
 bool holds_variable(const Value& value) {
-  const auto in_text = [](std::string_view text) { return text.find("${") != std::string_view::npos; };
+  const auto in_text = [](std::string_view text) {
+    return text.find("${") != std::string_view::npos || text.find("$$") != std::string_view::npos;
+  };
   if (value.is_string()) return in_text(value.string());
   if (value.is_list()) return std::any_of(value.items().begin(), value.items().end(), holds_variable);
   if (!value.is_map()) return false;
@@ -97,6 +99,11 @@ void tell_argocd(const Graph& graph, const Node& node, int wave, TextMap& annota
     constexpr std::string_view kSyncOptions = "argocd.argoproj.io/sync-options";
     annotations.set(kSyncOptions,
                     (annotations.contains(kSyncOptions) ? annotations.at(kSyncOptions) + "," : "") + "SkipDryRunOnMissingResource=true");
+  }
+  // Argo CD does not prune by default, so an ordinary Job would still be complete when the ensemble returns to an earlier size.
+  if (node.role == Role::size_job) {
+    annotations.emplace("argocd.argoproj.io/hook", "Sync");
+    annotations.emplace("argocd.argoproj.io/hook-delete-policy", "BeforeHookCreation");
   }
   add_link(graph, node, annotations);
 }
@@ -140,6 +147,8 @@ void add_tool_annotations(const Platform& platform, const Foundations& foundatio
     const int wave = *each++;
     TextMap& annotations = metadata_of(node.object).annotations;
     if (platform.tool == Tool::argocd) tell_argocd(graph, node, wave, annotations);
+    // A Kustomization can change the Job's immutable pod template without changing its name.
+    if (platform.tool == Tool::flux && node.role == Role::size_job) annotations.emplace("kustomize.toolkit.fluxcd.io/force", "enabled");
     if (platform.tool == Tool::flux && holds_variable(tree_of(node))) {
       annotations.emplace("kustomize.toolkit.fluxcd.io/substitute", "disabled");
     }

@@ -17,11 +17,12 @@ constexpr std::size_t kAnnotationBytes = 262'144;  // what all annotations of an
 // Of one object; empty when the tool takes it.
 LintFinding finding_in(const Value& object, Tool tool) {
   const std::string text = compact_json(object);
-  if (tool == Tool::flux && text.find("${") != std::string::npos &&
-      at(at(object, "metadata"), "annotations").text_at(kSubstitute) != "disabled") {
-    return {kCheck, "", "",
-            "the object contains \"${\", which Flux treats as a variable to substitute; add the annotation `" + std::string(kSubstitute) +
-                ": disabled`"};
+  if (tool == Tool::flux && at(at(object, "metadata"), "annotations").text_at(kSubstitute) != "disabled") {
+    const std::string fix = "; add the annotation `" + std::string(kSubstitute) + ": disabled`";
+    if (text.find("${") != std::string::npos) {
+      return {kCheck, "", "", "the object contains \"${\", which Flux treats as a variable to substitute" + fix};
+    }
+    if (text.find("$$") != std::string::npos) return {kCheck, "", "", "the object contains \"$$\", which Flux replaces with \"$\"" + fix};
   }
   const bool is_kubectl = tool == Tool::kubectl || tool == Tool::applyset;
   if (is_kubectl && !at(at(object, "metadata"), "labels").text_at(kPartOf).empty()) {

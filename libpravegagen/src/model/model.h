@@ -135,6 +135,7 @@ struct CertificateModel {
   std::vector<std::string> dns_names;
   std::string issuer;
   std::string issuer_kind;
+  std::string issuer_group;
   std::string password_secret;  // of the key store
   std::string password_key;
   bool client_too = false;  // the server shows it where it is a client itself
@@ -311,6 +312,7 @@ struct ControllerModel {
   std::string service_type;
   TextMap service_annotations;
   std::optional<ExternalServiceModel> external_service;  // a second one, beside the internal
+  std::string peer_service;                              // If set, a headless Service lists all controllers, ready or not.
   std::vector<TextVolume> text_volumes;
   std::vector<MountModel> mounts;
   std::optional<PluginsModel> plugins;

@@ -36,6 +36,7 @@ void resolve_issuer(const CertManagerConfig& config, Platform& platform) {
   if (config.issuer_ref) {
     platform.issuer = config.issuer_ref->name.value_or("");
     platform.issuer_kind = config.issuer_ref->kind.value_or("Issuer");
+    platform.issuer_group = config.issuer_ref->group.value_or("cert-manager.io");
   }
   if (config.key_store_password) {
     platform.key_store_secret = config.key_store_password->secret_name.value_or("");

@@ -79,6 +79,7 @@ struct Platform {
   std::optional<ScalerRange> segment_store_scaler;
   std::string issuer;  // of cert-manager; empty: certificates are the user's
   std::string issuer_kind;
+  std::string issuer_group;
   std::string key_store_secret;  // whose value is the password of the key stores
   std::string key_store_key;
   bool network_policies = false;

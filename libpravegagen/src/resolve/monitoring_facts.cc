@@ -97,6 +97,9 @@ Facts common(const WorkloadModel& workload, std::int64_t replicas, const Identit
   facts.set("budget", within(workload, label("poddisruptionbudget", "=", workload.budget.name)));
   facts.set("budget_name", workload.budget.name);
   facts.set("allowed", text(workload.budget.max_unavailable));
+  if (workload.certificate) facts.set("certificate", workload.certificate->secret);
+  // These servers restart to load a renewed certificate (certificate_restart.h).
+  if (identity.container == names::kControllerContainer) facts.set("restarting", facts.at("container"));
   add_memory(workload, facts);
   return facts;
 }
@@ -226,6 +229,10 @@ Facts facts_of(const ZookeeperModel& model) {
                        {"Zookeeper", "ZooKeeper members", model.cluster, names::kZookeeperContainer, kSetReady,
                         label("statefulset", "=", workload.name), names::set_pods_pattern(names::quoted_pattern(workload.name))});
   facts.set("series", facts.at("pods"));
+  const auto ready = model.config.data.find("ready.sh");
+  if (ready != model.config.data.end() && ready->second.find("restart_for_certificate") != std::string::npos) {
+    facts.set("restarting", facts.at("container"));
+  }
   facts.set("majority", text(majority));
   facts.set("spare", text(members - majority));
   if (members > 1) facts.set("followers", text(members - 1));

@@ -124,6 +124,7 @@ class Network {
     const ZookeeperPorts ports = zookeeper_ports(model.ports);
     Peers clients = {pods(workload, here)};
     if (model.size_job) clients.push_back(size_job_pods(*model.size_job));
+    add_job(names::kZookeeperCheckJob, workload.namespace_, here, clients);
     for (std::size_t b = 0; b < program_.bookkeeper.size(); ++b) {
       if (links_.bookkeeper[b].zookeeper != resource) continue;
       clients.push_back(pods(bookies(b), here));
@@ -159,7 +160,11 @@ class Network {
       }
     }
     NetworkPolicyModel& policy = policy_of(workload);
-    policy.ingress = {{clients, {tcp(model.port)}}};
+    Peers jobs;
+    add_job(names::kBookieDecommissionJob, workload.namespace_, here, jobs);
+    Ports job_ports = {tcp(model.port)};
+    if (model.http_port) job_ports.push_back(tcp(*model.http_port));
+    policy.ingress = {{clients, {tcp(model.port)}}, {std::move(jobs), std::move(job_ports)}};
     if (is_scraped(resource.spec.metrics)) {
       // The same port deletes ledgers, for whoever asks.
       NetworkPeerModel prometheus = any_namespace();
@@ -206,6 +211,7 @@ class Network {
     const std::string_view here = model.workload.namespace_;
     NetworkPolicyModel& policy = policy_of(model.workload);
     policy.ingress = {{clients(model.external_service.has_value()), {tcp(model.rest_port), tcp(model.grpc_port)}}};
+    if (!model.peer_service.empty()) policy.egress.push_back({{pods(model.workload, here)}, {tcp(model.rest_port)}});
     add_segment_stores(model_.pravega[i].segment_store, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
     add_metrics_sink(value_or_empty(resource.spec.pravega).metrics, policy.egress);

@@ -33,6 +33,7 @@ inline constexpr std::string_view kBookieHeadlessSuffix = "bookie-headless";  //
 inline constexpr std::string_view kBookieCopiesJob = "bookie-copies";
 inline constexpr std::string_view kBookieDecommissionJob = "bookie-decommission";
 inline constexpr std::string_view kMetadataRemovalJob = "metadata-removal";
+inline constexpr std::string_view kZookeeperCheckJob = "zookeeper-check";
 
 // ZookeeperCluster (zookeeper-operator api/v1beta1/zookeepercluster_types.go, pkg/zk/generators.go). StatefulSet and budget
 // have the cluster's own name.

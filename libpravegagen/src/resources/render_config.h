@@ -44,6 +44,7 @@ struct AutoscalingConfig {
 struct IssuerReference {
   std::optional<std::string> name;
   std::optional<std::string> kind;
+  std::optional<std::string> group;
 };
 
 // A value in a Secret of the user's.

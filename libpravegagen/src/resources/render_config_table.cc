@@ -97,7 +97,11 @@ const Table& table_of<IssuerReference>() {
       field<&IssuerReference::name>(
           "name", {.doc = "Name of the cert-manager Issuer or ClusterIssuer.", .format = Format::object_name, .required = true}),
       field<&IssuerReference::kind>(
-          "kind", {.doc = "Kind of the cert-manager issuer.", .hardened_default = "Issuer", .choices = "Issuer|ClusterIssuer"}),
+          "kind", {.doc = "Kind of the issuer: Issuer, ClusterIssuer, or the kind of an external issuer.", .hardened_default = "Issuer"}),
+      field<&IssuerReference::group>("group", {.doc = "API group of the issuer. Set it for an external issuer, such as "
+                                                      "awspca.cert-manager.io.",
+                                               .hardened_default = "cert-manager.io",
+                                               .format = Format::object_name}),
   };
   static constexpr Table kTable{"IssuerReference", kFields, "Reference to a cert-manager Issuer or ClusterIssuer."};
   return kTable;

@@ -9,6 +9,7 @@
 
 #include "program/address.h"
 #include "resources/kubernetes_version.h"
+#include "resources/object_names.h"
 #include "rules/rule_tools.h"
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
@@ -114,6 +115,14 @@ void check_load_balancers(const Program& program, const RunConfig& config, Diagn
     if (rules::has_node_ports(resource.spec)) continue;
     const std::int32_t given = value_or_empty(resource.spec.pravega).segment_store_replicas.value_or(3);
     const std::int32_t stores = scaler && scaler->max ? *scaler->max : given;
+    const PravegaSpec& pravega = pravega_of(resource);
+    const bool has_one_name = !names::external_name(value_or_empty(pravega.segment_store_svc_annotations)).empty();
+    if (stores > 1 && has_one_name && value_or_empty(pravega.segment_store_load_balancer_ip).empty()) {
+      diagnostics.add(diagnostic_at(
+          *resource.document, Severity::error, Code::shared_place, pravega_path<&PravegaSpec::segment_store_svc_annotations>(),
+          "the ExternalDNS hostname annotation gives all segment stores the same name, so clients would connect to the wrong one",
+          "remove the annotation, and set spec.externalAccess.domainName to give each segment store its own name"));
+    }
     diagnostics.add(diagnostic_at(
         *resource.document, Severity::warning, Code::external_access_note, field_path<&PravegaClusterSpec::external_access>(),
         "external access creates Services of type LoadBalancer (" +
@@ -181,8 +190,34 @@ void check_store_keys(const Resource& resource, Diagnostics& diagnostics) {
   check(resource.spec.tls->password_key, row<&Tls::password_key>().name);
 }
 
+void check_issuer_kind(const RunConfig& config, Diagnostics& diagnostics) {
+  const IssuerReference& issuer = value_or_empty(config.spec.cert_manager->issuer_ref);
+  const std::string kind = issuer.kind.value_or("Issuer");
+  if (issuer.group.value_or("cert-manager.io") != "cert-manager.io" || kind == "Issuer" || kind == "ClusterIssuer") return;
+  report(config, Severity::error, Code::not_in_enum, {"spec", "certManager", "issuerRef", "kind"},
+         quoted(kind) + " is not a kind of the API group cert-manager.io",
+         "set `kind: Issuer` (or ClusterIssuer); for an external issuer, also specify its group", diagnostics);
+}
+
+// Without a DNS name, a segment store advertises the address of its load balancer or node, which is unknown when the Certificate is
+// generated.
+void check_advertised_names(const PravegaResource& resource, Diagnostics& diagnostics) {
+  const ExternalAccess& access = value_or_empty(resource.spec.external_access);
+  const PravegaStaticTls& tls = value_or_empty(value_or_empty(resource.spec.tls).static_tls);
+  if (!value_or_empty(access.enabled) || value_or_empty(tls.segment_store_secret).empty()) return;
+  if (!value_or_empty(access.domain_name).empty()) return;
+  if (!names::external_name(value_or_empty(pravega_of(resource).segment_store_svc_annotations)).empty()) return;
+  diagnostics.add(diagnostic_at(
+      *resource.document, Severity::error, Code::missing_setting, field_path<&PravegaClusterSpec::external_access>(),
+      "the certificate from cert-manager would not contain the external addresses of the segment stores, so clients would reject it",
+      rules::has_node_ports(resource.spec) ? "use the Service type LoadBalancer, and set spec.externalAccess.domainName"
+                                           : "set spec.externalAccess.domainName to a domain that ExternalDNS manages"));
+}
+
 void check_certificates(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
   if (!config.spec.cert_manager) return;
+  check_issuer_kind(config, diagnostics);
+  for (const PravegaResource& resource : program.pravega) check_advertised_names(resource, diagnostics);
   const auto wants_one = [](const PravegaResource& resource) {
     const PravegaStaticTls& tls = value_or_empty(value_or_empty(resource.spec.tls).static_tls);
     return !value_or_empty(tls.controller_secret).empty() || !value_or_empty(tls.segment_store_secret).empty();
