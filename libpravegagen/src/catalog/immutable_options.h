@@ -1,5 +1,5 @@
 // The properties and fields that lay data out or say where it is, which do not change on a live cluster. What a change of one
-// comes to is said elsewhere: compare/spec_change.h of two inputs, definitions/crd.h of an update on a server.
+// comes to is said elsewhere: change/findings.h of two states, definitions/crd.h of an update on a server.
 #pragma once
 
 #include <array>

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "commands/diff.h"
+#include "commands/finding_reports.h"
 #include "commands/tree_text.h"
 #include "compare/difference_text.h"
 #include "compare/object_shapes.h"
@@ -229,23 +229,24 @@ CompileResult adopt(const std::vector<Source>& sources, std::size_t new_count, c
     conclude(options, result.diagnostics);
     return result;
   }
-  // The resources run, so warnings about them are nothing new.
+  // The resources run, so warnings about them are nothing new. A validation rule rejects only resources that the user supplied.
   Diagnostics problems;
   Run run = read_again(taken.documents, sources, as_operators, problems);
+  const bool is_live = new_count == 0 && is_readable(problems);
   complete(sources, as_operators, run, problems);
-  if (!problems.has_errors()) compile(run, problems);
+  if (is_live || !problems.has_errors()) compile(run, problems);
   for (const Diagnostic& problem : problems.all()) {
-    if (problem.severity == Severity::error) result.diagnostics.add(problem);
+    if (problem.severity == Severity::error && !is_live) result.diagnostics.add(problem);
   }
-  std::vector<ComparedObject> after = compared_objects(run.graph);
-  std::vector<ComparedObject> before;
-  if (!result.diagnostics.has_errors())
-    before = live_side(sources, new_count, sources.size(), run.program, after, result.diagnostics).objects;
+  PreviousState state;
+  if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, OldState::live, run, as_operators, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  for (ComparedObject& object : before) fill_server_defaults(object.tree);
-  for (ComparedObject& object : after) fill_server_defaults(object.tree);
-  const std::vector<ObjectDifference> differences = changes(object_differences(before, after));
+  const std::vector<ObjectDifference> differences = changes(filled_differences(state.before, state.after));
+  for (Diagnostic problem : problems.all()) {
+    if (std::exchange(problem.severity, Severity::warning) == Severity::error) result.diagnostics.add(std::move(problem));
+  }
+  warn_of_unsafe_changes(sources, as_operators, state, run, differences, result.diagnostics);
   if (format == OutputFormat::text || format == OutputFormat::json) count = differences.size();
   if (format == OutputFormat::script) require_sets(differences, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;

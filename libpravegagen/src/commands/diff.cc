@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "commands/diff.h"
+#include "commands/finding_reports.h"
 #include "commands/tree_text.h"
 #include "compare/difference_text.h"
 #include "compare/live_objects.h"
@@ -56,10 +57,6 @@ bool is_done_with(const ComparedObject& object) {
   return object.kind == "Job" && member_at(object.tree, "spec.ttlSecondsAfterFinished") != nullptr;
 }
 
-void fill(std::vector<ComparedObject>& objects) {
-  for (ComparedObject& object : objects) fill_server_defaults(object.tree);
-}
-
 std::string written(const std::vector<ObjectDifference>& differences, OutputFormat format) {
   if (format == OutputFormat::text) return differences_text(differences);
   if (format == OutputFormat::patch) return tree_text(differences_patches(differences), OutputFormat::json);
@@ -87,12 +84,6 @@ std::vector<ClusterName> cluster_names(const Program& program) {
     out.push_back({std::string(resource.document->root.text_at("kind")), resource.namespace_, resource.name});
   });
   return out;
-}
-
-std::vector<ObjectDifference> filled_differences(std::vector<ComparedObject> before, std::vector<ComparedObject> after) {
-  fill(before);
-  fill(after);
-  return object_differences(before, after);
 }
 
 bool refuse_blank(const std::vector<Source>& sources, std::size_t begin, Diagnostics& diagnostics) {
@@ -127,7 +118,7 @@ LiveSide live_side(const std::vector<Source>& sources, std::size_t begin, std::s
   const ObjectIndex rendered(wanted);
   for (ComparedObject& object : live) {
     const bool has_state = is_workload(object) || object.kind == "PersistentVolumeClaim" || object.kind == "Job" ||
-                           object.kind == "ConfigMap" || is_our_resource(object.tree);
+                           object.kind == "ConfigMap" || object.kind == "Pod" || is_our_resource(object.tree);
     if (has_state) side.state.push_back(object);
     const ComparedObject* same = rendered.find(object);
     if (same == nullptr && ours.find(object) == nullptr) continue;
@@ -145,28 +136,18 @@ LiveSide live_side(const std::vector<Source>& sources, std::size_t begin, std::s
 CompileResult difference(const std::vector<Source>& sources, std::size_t new_count, OldState old, const CompileOptions& options,
                          OutputFormat format, std::size_t& count) {
   CompileResult result;
-  std::vector<ComparedObject> before;
-  std::vector<ComparedObject> after;
+  PreviousState state;
   Run now;
-  Run was;
   if (old == OldState::objects) {
-    read_both(sources, new_count, before, after, result.diagnostics);
+    read_both(sources, new_count, state.before, state.after, result.diagnostics);
   } else {
     now = compiled(sources, options, result.diagnostics, 0, new_count);
-    after = compared_objects(now.graph);
-    if (old == OldState::resources) {
-      CompileOptions old_options = options;
-      old_options.mode = options.old_mode ? *options.old_mode : now.mode;
-      old_options.runs = true;
-      was = compiled(sources, old_options, result.diagnostics, new_count);
-      before = compared_objects(was.graph);
-    } else if (!result.diagnostics.has_errors()) {
-      before = live_side(sources, new_count, sources.size(), now.program, after, result.diagnostics).objects;
-    }
+    if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
   }
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  const std::vector<ObjectDifference> differences = filled_differences(std::move(before), std::move(after));
+  const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
+  if (old != OldState::objects) warn_of_unsafe_changes(sources, options, state, now, differences, result.diagnostics);
   count = differences.size();
   result.output = written(differences, format);
   return result;

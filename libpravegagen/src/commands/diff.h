@@ -11,11 +11,9 @@
 #include "commands/compile.h"
 #include "compare/live_objects.h"
 #include "compare/object_difference.h"
+#include "compare/server_defaults.h"
 
 namespace pvg {
-
-// As object_differences, after what a server fills in was filled in on both sides.
-[[nodiscard]] std::vector<ObjectDifference> filled_differences(std::vector<ComparedObject> before, std::vector<ComparedObject> after);
 
 [[nodiscard]] std::vector<ClusterName> cluster_names(const Program& program);
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "commands/trial.h"
-#include "compare/outcome_change.h"
+#include "compare/object_difference.h"
 #include "model/delta.h"
 #include "program/settings.h"
 #include "schema/unknown_field.h"

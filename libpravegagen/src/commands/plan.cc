@@ -2,20 +2,19 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 
-#include "commands/diff.h"
+#include "commands/finding_reports.h"
 #include "commands/graph.h"
 #include "commands/tree_text.h"
-#include "compare/spec_change.h"
 #include "model/security.h"
-#include "plan/bookie_heirs.h"
+#include "plan/helm_release.h"
+#include "plan/live_query.h"
+#include "plan/live_state.h"
 #include "plan/restart.h"
 #include "plan/rollout.h"
 #include "plan/scale_advice.h"
-#include "plan/server_change.h"
 #include "plan/stage_script.h"
 #include "plan/stage_text.h"
 #include "plan/stage_workflow.h"
@@ -32,55 +31,57 @@ namespace {
 // Nobody reads a script before it runs, so half a plan is none.
 bool is_executed(OutputFormat format) { return format == OutputFormat::script || format == OutputFormat::workflow; }
 
-// "PravegaCluster/pravega", which a place is in.
-std::string resource_at(const Run& run, const std::optional<Location>& location) {
-  std::string out;
-  for_each_resource(run.program, [&](const auto& resource) {
-    const Span span = locate(resource.document->root, {}).span;
-    const bool is_it =
-        location && location->source == resource.document->source && location->span.begin >= span.begin && location->span.begin <= span.end;
-    if (is_it) out = std::string(resource.document->root.text_at("kind")) + "/" + resource.name;
+std::string accepted_note(const std::string& object, const std::string& message) {
+  return "You acknowledged this data loss with --accept: " + object + ": " + message + ".";
+}
+
+// A plan handles some findings itself. The others become blockers, warnings or notes.
+void report_findings(std::vector<change::Finding> findings, FindingReports& reports, Stages& stages, Diagnostics& diagnostics) {
+  using change::Verdict;
+  std::erase_if(findings, [&](const change::Finding& finding) {
+    const bool is_accepted = reports.accepts(finding);
+    if (is_accepted && finding.verdict == Verdict::data_loss) stages.notes.push_back(accepted_note(finding.object, finding.message));
+    if (finding.verdict == Verdict::not_compared) stages.notes.push_back(finding.object + ": " + finding.message + ".");
+    return is_accepted || (finding.verdict != Verdict::uncertain && finding.verdict < Verdict::data_loss);
   });
+  std::vector<Diagnostic> located = reports.locate(findings);
+  for (std::size_t i = 0; i < findings.size(); ++i) {
+    change::Finding& finding = findings[i];
+    if (finding.verdict == Verdict::uncertain) {
+      diagnostics.add(std::move(located[i]));
+      continue;
+    }
+    stages.blockers.push_back({finding.verdict == Verdict::data_loss ? Risk::data_loss : Risk::forbidden, finding.code,
+                               std::move(finding.object), located[i].path.text(), std::move(finding.message), std::move(finding.hint),
+                               located[i].location});
+  }
+}
+
+Value findings_value(const std::vector<change::Finding>& findings) {
+  Value::List out;
+  for (const change::Finding& finding : findings) {
+    out.push_back(Value::map({{"verdict", change::verdict_text(finding.verdict)},
+                              {"code", code_text(finding.code)},
+                              {"object", finding.object},
+                              {"message", finding.message}}));
+  }
   return out;
 }
 
-// What the resources themselves must not change; what is only to be known stays a warning. Bookies may get another name: the plan moves
-// what they keep.
-void check_resources(const Run& before, const Run& after, bool moves_bookies, Stages& stages, Diagnostics& diagnostics) {
-  for (const SpecChange& change : spec_changes({before.program, before.links}, {after.program, after.links}, after.mode)) {
-    const Diagnostic& diagnostic = change.diagnostic;
-    const Run& run = diagnostic.severity == Severity::warning ? before : after;
-    if (moves_bookies && diagnostic.code == Code::resource_gone &&
-        resource_at(run, diagnostic.location).starts_with(kBookkeeperCluster.kind)) {
-      continue;
+// The stages are left out if anything blocks the plan.
+void add_rollout(const RolloutInput& input, FindingReports& reports, Stages& stages) {
+  Stages more = rollout(input);
+  for (Blocker& blocker : more.blockers) {
+    if (blocker.risk == Risk::data_loss && reports.accepts(blocker.name())) {
+      stages.notes.push_back(accepted_note(blocker.object, blocker.message));
+    } else {
+      stages.blockers.push_back(std::move(blocker));
     }
-    if (diagnostic.severity == Severity::warning) {
-      diagnostics.add(change.labeled());
-      continue;
-    }
-    stages.blockers.push_back({change.loses_data ? Risk::data_loss : Risk::forbidden, diagnostic.code,
-                               resource_at(after, diagnostic.location), diagnostic.path.text(), diagnostic.message, diagnostic.hint,
-                               diagnostic.location});
   }
-}
-
-// Somebody has seen to the data that would be lost. What a server refuses stays refused.
-void accept(const std::vector<std::string>& accepted, Stages& stages, Diagnostics& diagnostics) {
-  std::set<std::string> unused(accepted.begin(), accepted.end());
-  std::erase_if(stages.blockers, [&](const Blocker& blocker) {
-    if (blocker.risk != Risk::data_loss || std::count(accepted.begin(), accepted.end(), blocker.name()) == 0) return false;
-    unused.erase(blocker.name());
-    stages.notes.push_back("You acknowledged this data loss with --accept: " + blocker.object + ": " + blocker.message + ".");
-    return true;
-  });
-  for (const std::string& name : unused) {
-    Diagnostic problem;
-    problem.code = Code::ignored_value;
-    problem.severity = Severity::warning;
-    problem.message = "--accept " + name + " does not match any data-loss finding, so it is ignored";
-    problem.hint = "remove the flag, or copy its value exactly as `pravegagen plan` prints it";
-    diagnostics.add(std::move(problem));
-  }
+  std::move(more.notes.begin(), more.notes.end(), std::back_inserter(stages.notes));
+  stages.expected = std::move(more.expected);
+  stages.clusters = std::move(more.clusters);
+  if (stages.blockers.empty()) stages.stages = std::move(more.stages);
 }
 
 void report_blockers(const Stages& stages, Diagnostics& diagnostics) {
@@ -103,12 +104,6 @@ bool has_claims(const std::vector<ComparedObject>& sets, const std::vector<Compa
   return std::any_of(sets.begin(), sets.end(), [&](const ComparedObject& set) { return live.pods_with_claims(set, 0) > 0; });
 }
 
-// So that no command depends on where kubectl is pointed at. Where it means nothing to a kind, kubectl passes over it.
-void name_namespace(const std::string& namespace_, std::vector<ComparedObject>& objects) {
-  if (namespace_.empty()) return;
-  for (ComparedObject& object : objects) object.namespace_ = namespace_;
-}
-
 // A tool that has objects of its own undoes the stages, or comes to the end without their waits.
 std::string pause_for(Tool tool) {
   const std::string merge = " After the last stage, merge the change and then ";
@@ -119,10 +114,7 @@ std::string pause_for(Tool tool) {
     case Tool::flux:
       return "Flux would revert these stages, so suspend it first (flux suspend kustomization NAME)." + merge +
              "resume Flux (flux resume kustomization NAME).";
-    case Tool::helm:
-      return "These stages do not update the Helm release. After the last stage, run `helm upgrade` with the same input. That upgrade can "
-             "fail with ownership conflicts on objects that the stages created or changed; see the Helm flags --take-ownership and (Helm "
-             "4) --force-conflicts.";
+    case Tool::helm: return "These stages do not update the Helm release. After the last stage, run `helm upgrade` with the same input.";
     case Tool::kubectl:
     case Tool::kpt:
     case Tool::applyset: return {};
@@ -189,75 +181,53 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
                           OutputFormat format, std::size_t& blockers) {
   CompileResult result;
   Run now = compiled(sources, options, result.diagnostics, 0, new_count);
-  RolloutInput input;
-  input.restart = options.restart;
-  input.replace = options.replace;
-  input.accepted = options.accepted;
-  input.after = compared_objects(now.graph);
-  Run was;
-  std::vector<ClusterName> replaced;
+  PreviousState state;
   Stages stages;
+  if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
+  if (old == OldState::live && state.before.empty() && !result.diagnostics.has_errors() && !has_claims(state.after, state.context)) {
+    check_first_installation(state.after, state.context, stages, result.diagnostics);
+  }
   if (result.diagnostics.has_errors()) {
     conclude(options, result.diagnostics);
     return result;
   }
-  if (old == OldState::live) {
-    LiveSide live = live_side(sources, new_count, sources.size(), now.program, input.after, result.diagnostics);
-    if (live.objects.empty() && !result.diagnostics.has_errors() && !has_claims(input.after, live.state)) {
-      Diagnostic nothing;
-      nothing.code = Code::nothing_to_render;
-      nothing.message =
-          "the live state contains no objects of the clusters in the input, so the plan would be a new installation and could overwrite "
-          "running clusters";
-      nothing.hint = "check that kubectl queried the right namespace; for a first installation, omit --live and --from-cluster";
-      result.diagnostics.add(std::move(nothing));
-    }
-    input.before = std::move(live.objects);
-    input.done_jobs = std::move(live.done_jobs);
-    input.state = std::move(live.state);
-    for (auto* objects : {&input.before, &input.after, &input.done_jobs, &input.state}) name_namespace(live.namespace_, *objects);
-    check_servers(input.before, input.after, LiveState(input.state), stages);
-  } else if (sources.size() > new_count) {
-    CompileOptions old_options = options;
-    old_options.mode = options.old_mode ? *options.old_mode : now.mode;
-    old_options.runs = true;
-    // The old input runs, so its warnings are nothing new.
-    Diagnostics problems;
-    was = read(sources, old_options, problems, new_count);
-    was.platform.tool = now.platform.tool;  // what is written for a tool alone is no change
-    complete(sources, old_options, was, problems);
-    if (is_readable(problems)) compile(was, problems);
-    for (const Diagnostic& problem : problems.all()) {
-      if (problem.severity == Severity::error) result.diagnostics.add(problem);
-    }
-    input.before = compared_objects(was.graph);
-    replaced = replaced_bookies(input.before, input.after, LiveState(input.state));
-    if (!problems.has_errors()) check_resources(was, now, !replaced.empty(), stages, result.diagnostics);
-    check_ledger_owner(input.before, input.after, stages);
+  const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
+  const std::vector<change::Finding> findings = change_findings(state, now, state.after, differences);
+  FindingReports reports(sources, options, state, now);
+  report_findings(findings, reports, stages, result.diagnostics);
+  if (state.ignored_error) {
+    stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +
+                           "). This plan assumes that the cluster runs it anyway. If it was rendered in another mode, pass --old-mode.");
   }
-  if (!result.diagnostics.has_errors()) check_restart(input, result.diagnostics);
+
+  RolloutInput input;
+  input.restart = options.restart;
+  input.replace = options.replace;
+  input.accepted = options.accepted;
+  input.before = std::move(state.before);
+  input.after = std::move(state.after);
+  input.done_jobs = std::move(state.done_jobs);
+  if (old == OldState::live) input.state = std::move(state.context);
   input.clusters = cluster_names(now.program);
-  std::move(replaced.begin(), replaced.end(), std::back_inserter(input.clusters));
-  if (!result.diagnostics.has_errors()) {
-    Stages more = rollout(input);
-    std::move(more.blockers.begin(), more.blockers.end(), std::back_inserter(stages.blockers));
-    std::move(more.notes.begin(), more.notes.end(), std::back_inserter(stages.notes));
-    accept(options.accepted, stages, result.diagnostics);
-    stages.expected = std::move(more.expected);
-    stages.clusters = std::move(more.clusters);
-    if (stages.blockers.empty()) stages.stages = std::move(more.stages);
-    const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
-    if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
-    if (is_executed(format)) report_blockers(stages, result.diagnostics);
-  }
+  input.clusters.insert(input.clusters.end(), state.replaced_bookies.begin(), state.replaced_bookies.end());
+  check_restart(input, result.diagnostics);
+  if (!result.diagnostics.has_errors()) add_rollout(input, reports, stages);
+  reports.report_unused(result.diagnostics);
+  if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
+  const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
+  if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
+  if (is_executed(format)) report_blockers(stages, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   if (format == OutputFormat::html) {
-    const std::vector<ObjectDifference> differences = filled_differences(std::move(input.before), std::move(input.after));
     result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(differences));
-  } else {
+  } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
+  } else {
+    Value tree = stages_value(stages);
+    tree.set("findings", findings_value(findings));
+    result.output = tree_text(tree, format);
   }
   return result;
 }

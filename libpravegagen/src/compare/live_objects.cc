@@ -11,6 +11,9 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "effective/server_config.h"
+#include "program/metadata.h"
+#include "resources/object_names.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
@@ -26,6 +29,7 @@ constexpr auto kNotes = std::to_array<std::string_view>({
     "argocd.argoproj.io/",
     "autoscaling.alpha.kubernetes.io/",
     "batch.kubernetes.io/",
+    "cloud.google.com/neg",
     "config.k8s.io/",
     "config.kubernetes.io/",
     "controller-uid",
@@ -62,6 +66,7 @@ constexpr auto kServerFinalizers = std::to_array<std::string_view>({
     "kubernetes.io/pv-protection",
     "kubernetes.io/pvc-protection",
     "orphan",
+    "service.k8s.aws/resources",
     "service.kubernetes.io/load-balancer-cleanup",
 });
 
@@ -217,6 +222,17 @@ void strip_metadata(Value& metadata, const Value* wanted) {
   erase_if(metadata.members(), [](const Member& member) { return holds(kServerMetadata, member.key); });
   strip_notes(metadata, wanted, "labels");
   strip_notes(metadata, wanted, "annotations");
+  // Helm overwrites this label on every object of a release.
+  constexpr std::string_view kManagedBy = "app.kubernetes.io/managed-by";
+  if (wanted != nullptr && at(metadata, "labels").text_at(kManagedBy) == "Helm") {
+    const Value& manager = at(*wanted, {"labels", kManagedBy});
+    Value& labels = *metadata.find("labels");
+    if (manager.is_null()) {
+      labels.erase(kManagedBy);
+    } else {
+      labels.set(kManagedBy, manager);
+    }
+  }
   Value* finalizers = metadata.find("finalizers");
   if (finalizers == nullptr || !finalizers->is_list()) return;
   erase_if(finalizers->items(), [](const Value& item) { return item.is_string() && holds(kServerFinalizers, item.string()); });
@@ -264,6 +280,12 @@ std::string_view label_of(const ComparedObject& object, std::string_view key) {
   return labels == nullptr ? std::string_view() : labels->text_at(key);
 }
 
+// Returns the kind of custom resource that the labels of a hardened object name.
+std::string_view labeled_kind(const ComparedObject& object) {
+  const std::string_view part = label_of(object, "app.kubernetes.io/name");
+  return part == "pravega" ? "PravegaCluster" : part == "bookkeeper" ? "BookkeeperCluster" : part == "zookeeper" ? "ZookeeperCluster" : "";
+}
+
 // The claims of sets, by namespace and "<template>-<set>". What follows that and a dash is a number.
 using SetClaims = std::set<std::pair<std::string_view, std::string>>;
 
@@ -304,18 +326,25 @@ bool is_made_for(const ClusterSet& clusters, const ComparedObject& object) {
   const Value* owners = member_at(object.tree, "metadata.ownerReferences");
   const auto is_owner = [&](const Value& owner) { return is_in(clusters, owner.text_at("kind"), owner.text_at("name"), object); };
   if (owners != nullptr && owners->is_list() && std::any_of(owners->items().begin(), owners->items().end(), is_owner)) return true;
-  const std::string_view part = label_of(object, "app.kubernetes.io/name");
   const bool is_ours = label_of(object, "app.kubernetes.io/managed-by") == "pravegagen";
-  const std::string_view kind = part == "pravega"      ? "PravegaCluster"
-                                : part == "bookkeeper" ? "BookkeeperCluster"
-                                : part == "zookeeper"  ? "ZookeeperCluster"
-                                                       : "";
-  return (is_ours && is_in(clusters, kind, label_of(object, "app.kubernetes.io/instance"), object)) ||
+  return (is_ours && is_in(clusters, labeled_kind(object), label_of(object, "app.kubernetes.io/instance"), object)) ||
          is_in(clusters, "PravegaCluster", label_of(object, "pravega_cluster"), object) ||
          is_in(clusters, "BookkeeperCluster", label_of(object, "bookkeeper_cluster"), object);
 }
 
 }  // namespace
+
+ClusterName cluster_of(const ComparedObject& object) {
+  const auto named = [&](std::string_view kind, std::string_view name) {
+    return ClusterName{std::string(kind), object.namespace_, std::string(name)};
+  };
+  if (object.node != nullptr) return named(object.node->origin->root.text_at("kind"), metadata_text(object.node->origin->root, "name"));
+  if (const std::string_view name = label_of(object, "pravega_cluster"); !name.empty()) return named("PravegaCluster", name);
+  if (const std::string_view name = label_of(object, "bookkeeper_cluster"); !name.empty()) return named("BookkeeperCluster", name);
+  const Value* container = object.kind == "StatefulSet" ? effective::server_container(object.tree) : nullptr;
+  if (container != nullptr && container->text_at("name") == names::kZookeeperContainer) return named("ZookeeperCluster", object.name);
+  return named(labeled_kind(object), label_of(object, "app.kubernetes.io/instance"));
+}
 
 std::vector<ComparedObject> live_objects(const std::vector<Document>& documents, Diagnostics& diagnostics) {
   Collector collector(diagnostics);

@@ -2,6 +2,7 @@
 // as an object that is applied says nothing about it. What they differ in is object_difference.h's.
 #pragma once
 
+#include <compare>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,7 +27,13 @@ struct ClusterName {
   std::string kind;  // "BookkeeperCluster"
   std::string namespace_;
   std::string name;
+
+  friend auto operator<=>(const ClusterName&, const ClusterName&) = default;
 };
+
+// Returns the custom resource that an object was rendered from. For a live object, its labels and owner identify the resource. The name
+// is empty if they do not.
+[[nodiscard]] ClusterName cluster_of(const ComparedObject& object);
 
 // The live objects that were made for one of the clusters, by their owner or their labels, without those that controllers made:
 // pods, claims of claim templates and the like. `wanted` has sets that may be missing just now, while their claims are there.

@@ -229,4 +229,26 @@ void fill_server_defaults(Value& object) {
   normalise(object, shape);
 }
 
+std::vector<ObjectDifference> filled_differences(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after) {
+  const auto filled = [](ComparedObject object) {
+    fill_server_defaults(object.tree);
+    return object;
+  };
+  const ObjectIndex old_objects(before);
+  const ObjectIndex new_objects(after);
+  std::vector<ObjectDifference> out;
+  for (const ComparedObject& object : after) {
+    const ComparedObject* old = old_objects.find(object);
+    if (old == nullptr) out.push_back({ChangeKind::added, object, {}, {}});
+    if (old == nullptr || old->tree == object.tree) continue;
+    ObjectDifference difference = object_difference(filled(*old), filled(object));
+    difference.object.tree = old->tree;
+    if (!difference.fields.empty()) out.push_back(std::move(difference));
+  }
+  for (const ComparedObject& object : before) {
+    if (new_objects.find(object) == nullptr) out.push_back({ChangeKind::removed, object, {}, {}});
+  }
+  return out;
+}
+
 }  // namespace pvg

@@ -20,13 +20,6 @@ std::string image_of(const ComparedObject& workload) {
   return std::string(containers->items().front().text_at("image"));
 }
 
-bool grows(const FieldChange& field) {
-  if (!field.before.is_string() || !field.after.is_string()) return false;
-  const auto before = Quantity::parse(field.before.string());
-  const auto after = Quantity::parse(field.after.string());
-  return before && after && *before < *after;
-}
-
 // spec.volumeClaimTemplates["ledger"].spec…: the name, and what stands behind the bracket.
 void read_claim_change(const FieldChange& field, WorkloadChange& out) {
   const std::string_view path = field.path;
@@ -38,7 +31,7 @@ void read_claim_change(const FieldChange& field, WorkloadChange& out) {
   const std::string_view rest = path.substr(end + 2);
   if (rest.empty() && field.kind != ChangeKind::changed) {
     (field.kind == ChangeKind::added ? out.new_claims : out.lost_claims).push_back(name);
-  } else if (rest == kStorage && grows(field)) {
+  } else if (rest == kStorage && is_growth(field)) {
     out.growth.push_back({name, field.after.string()});
   } else {
     out.kept_claims.push_back(name + std::string(rest));
@@ -59,33 +52,13 @@ void compare_claims(const ComparedObject& before, const ComparedObject& after, W
   out.lost_claims = without(old_names, names);
 }
 
-const Value::List& mounts_of(const ComparedObject& workload) {
-  const Value::List& containers = items(at(workload.tree, {"spec", "template", "spec", "containers"}));
-  return containers.empty() ? containers : items(at(containers.front(), "volumeMounts"));
-}
-
-std::string place_of(const Value& mount) {
-  const std::string folder(mount.text_at("subPath"));
-  return (folder.empty() ? "the root" : "subPath \"" + folder + "\"") + " of volume \"" + std::string(mount.text_at("name")) + "\"";
-}
-
 }  // namespace
 
-std::optional<ChangeProblem> moved_directory(const ComparedObject& before, const ComparedObject& after) {
-  const std::vector<std::string> claims = claim_templates(after);
-  for (const Value& was : mounts_of(before)) {
-    if (std::find(claims.begin(), claims.end(), was.text_at("name")) == claims.end()) continue;
-    for (const Value& is : mounts_of(after)) {
-      const bool is_same_place = is.text_at("name") == was.text_at("name") && is.text_at("subPath") == was.text_at("subPath");
-      if (is.text_at("mountPath") != was.text_at("mountPath") || is_same_place) continue;
-      const bool was_shared = !was.text_at("subPath").empty() && is.text_at("subPath").empty();
-      return ChangeProblem{"the mount at " + std::string(was.text_at("mountPath")) + " changes from " + place_of(was) + " to " +
-                               place_of(is) + ", so the server would not find its existing data",
-                           (was_shared ? "set spec.storage.layout to `shared`; or " : "keep the directory on its current volume; or ") +
-                               std::string(kNewBookies)};
-    }
-  }
-  return std::nullopt;
+bool is_growth(const FieldChange& field) {
+  if (!field.before.is_string() || !field.after.is_string()) return false;
+  const auto before = Quantity::parse(field.before.string());
+  const auto after = Quantity::parse(field.after.string());
+  return before && after && *before < *after;
 }
 
 std::vector<std::string> claim_templates(const ComparedObject& set) {

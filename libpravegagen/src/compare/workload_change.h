@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "compare/fixed_settings.h"
 #include "compare/object_difference.h"
 
 namespace pvg {
@@ -38,8 +37,8 @@ struct WorkloadChange {
 // Of a difference of the kind `changed`; the objects are those that it is of.
 [[nodiscard]] WorkloadChange workload_change(const ObjectDifference& difference, const ComparedObject& before, const ComparedObject& after);
 
-// A directory of the server that was on a claim which stays, and is now in another folder of it, or on another volume.
-[[nodiscard]] std::optional<ChangeProblem> moved_directory(const ComparedObject& before, const ComparedObject& after);
+// Returns whether a quantity increases.
+[[nodiscard]] bool is_growth(const FieldChange& field);
 
 // Names of a set's claim templates.
 [[nodiscard]] std::vector<std::string> claim_templates(const ComparedObject& set);

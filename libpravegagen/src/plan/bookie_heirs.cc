@@ -1,7 +1,6 @@
 #include "plan/bookie_heirs.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -9,39 +8,21 @@
 #include <string_view>
 #include <utility>
 
-#include "catalog/immutable_options.h"
-#include "compare/fixed_settings.h"
+#include "change/comparison.h"
 #include "compare/workload_change.h"
 #include "plan/server_settings.h"
 #include "program/kinds.h"
-#include "program/metadata.h"
-#include "resources/object_names.h"
 
 namespace pvg {
 
 namespace {
 
-// Where ledgers are in ZooKeeper, with what the image takes for a name that is not given.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kPath = {
-    {{"PRAVEGA_PATH", "pravega"}, {"PRAVEGA_CLUSTER_NAME", kImageClusterName}, {"BK_CLUSTER_NAME", "bookkeeper"}}};
-
 constexpr std::string_view kClusterLabel = "bookkeeper_cluster";
 
-struct Ledgers {
-  std::string path;
-  std::string ensemble;
-};
-
-// None where a ConfigMap that may say it is not known.
-std::optional<Ledgers> ledgers_of(const ComparedObject& set, const ObjectIndex& objects, const LiveState& live) {
-  const Server server = server_of(set, *server_container(set), objects, live);
-  if (!server.not_read.empty()) return std::nullopt;
-  Ledgers out{set.namespace_, std::string(text_of(server.variables, "ZK_URL"))};
-  for (const auto& [variable, usual] : kPath) {
-    const std::string_view name = text_of(server.variables, variable);
-    out.path.append("/").append(name.empty() ? usual : name);
-  }
-  return out;
+// Returns nullopt if a ConfigMap that can set the path of the ledgers is not available.
+std::optional<effective::ServerConfig> ledgers_of(const ComparedObject& set, const ObjectIndex& objects, const LiveState& live) {
+  effective::ServerConfig config = change::server_config(set, {&objects, &live.index()});
+  return config.unread.empty() ? std::optional(std::move(config)) : std::nullopt;
 }
 
 // All that is left when a plan that took its bookies out was interrupted at the very end.
@@ -49,45 +30,37 @@ bool is_spent(const ComparedObject& set, const LiveState& live) {
   return replicas_of(set) == std::int64_t{0} && live.pods_with_claims(set, 0) == 0;
 }
 
-// Of what runs, the labels tell it.
-std::string cluster_of(const ComparedObject& set) {
-  if (set.node != nullptr) return std::string(metadata_text(set.node->origin->root, "name"));
-  const Value* labels = member_at(set.tree, "metadata.labels");
-  return labels == nullptr ? std::string() : std::string(labels->text_at(kClusterLabel));
-}
-
 // The names of the clusters that take over, by namespace and name of those that leave; empty where nothing is left to take.
 using Heirs = std::map<std::pair<std::string, std::string>, std::string>;
 
 Heirs heirs_of(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after, const LiveState& live) {
-  struct Keeper {
-    std::string ensemble;
-    std::string cluster;
-  };
-  std::set<std::pair<std::string, std::string>> wanted;  // clusters, by namespace and name
-  std::multimap<std::string, Keeper> kept;               // by the path of the ledgers
-  const ObjectIndex new_objects(after);
+  std::set<ClusterName> wanted;
   for (const ComparedObject& set : after) {
-    if (!is_bookies(set)) continue;
-    wanted.emplace(set.namespace_, cluster_of(set));
-    const std::optional<Ledgers> ledgers = ledgers_of(set, new_objects, live);
-    if (ledgers) kept.emplace(ledgers->path, Keeper{ledgers->ensemble, cluster_of(set)});
+    if (is_bookies(set)) wanted.insert(cluster_of(set));
   }
+  const auto is_leaving = [&](const ComparedObject& set) { return is_bookies(set) && !wanted.contains(cluster_of(set)); };
   Heirs out;
-  if (kept.empty()) return out;
+  if (wanted.empty() || std::none_of(before.begin(), before.end(), is_leaving)) return out;
   const ObjectIndex old_objects(before);
-  const auto keeper_of = [&](const Ledgers& ledgers) {
-    const auto [first, last] = kept.equal_range(ledgers.path);
-    const auto found = std::find_if(first, last, [&](const auto& one) { return is_same_ensemble(ledgers.ensemble, one.second.ensemble); });
-    return found == last ? std::string() : found->second.cluster;
-  };
+  const ObjectIndex new_objects(after);
+  const change::Ensembles ensembles({&before, &after, &live.objects()});
+  std::multimap<std::string, const ComparedObject*> kept;  // By the namespace and the ZooKeeper path of the ledgers.
+  for (const ComparedObject& set : after) {
+    const auto ledgers = is_bookies(set) ? ledgers_of(set, new_objects, live) : std::nullopt;
+    if (ledgers) kept.emplace(set.namespace_ + ledgers->ledger_path.value, &set);
+  }
   for (const ComparedObject& set : before) {
-    if (!is_bookies(set)) continue;
-    const std::string name = cluster_of(set);
-    if (name.empty() || wanted.contains({set.namespace_, name})) continue;
-    const std::optional<Ledgers> ledgers = ledgers_of(set, old_objects, live);
-    const std::string heir = ledgers ? keeper_of(*ledgers) : std::string();
-    if (ledgers ? !heir.empty() : is_spent(set, live)) out.emplace(std::pair(set.namespace_, name), heir);
+    const std::string name = is_leaving(set) ? cluster_of(set).name : std::string();
+    if (name.empty()) continue;
+    const auto ledgers = ledgers_of(set, old_objects, live);
+    if (!ledgers) {
+      if (is_spent(set, live)) out.emplace(std::pair(set.namespace_, name), "");
+      continue;
+    }
+    for (auto [heir, end] = kept.equal_range(set.namespace_ + ledgers->ledger_path.value); heir != end; ++heir) {
+      if (ensembles.match(*ledgers, change::server_config(*heir->second, {&new_objects, &live.index()})) != change::Match::same) continue;
+      out.emplace(std::pair(set.namespace_, name), cluster_of(*heir->second).name);
+    }
   }
   return out;
 }

@@ -1,36 +1,67 @@
 #include "plan/dependencies.h"
 
-#include <utility>
+#include <optional>
+#include <string_view>
 
-#include "plan/server_change.h"
-#include "plan/server_settings.h"
+#include "effective/server_config.h"
 
 namespace pvg {
 
 namespace {
 
-bool offers_storage_tls(const ComparedObject& workload, const ObjectIndex& objects, const LiveState& live) {
-  const Value* container = server_container(workload);
-  if (container == nullptr) return false;
-  for (const Value& volume : items(at(workload.tree, {"spec", "template", "spec", "volumes"}))) {
-    const std::string name(at(volume, "configMap").text_at("name"));
-    const ComparedObject* map = objects.find({"v1", "ConfigMap", workload.namespace_, name, nullptr, {}});
-    if (map != nullptr && at(map->tree, "data").text_at("zoo.cfg").find("client.portUnification=true") != std::string_view::npos)
-      return true;
+// ConfigMaps and Secrets that users create are in the cluster, but not necessarily in the input.
+std::optional<effective::ServerConfig> configuration_of(const ComparedObject& workload, const ObjectIndex& objects, const LiveState& live) {
+  return effective::server_config(workload.tree, workload.namespace_, [&](std::string_view kind, std::string_view name) {
+    const ComparedObject wanted{"v1", std::string(kind), workload.namespace_, std::string(name), nullptr, {}};
+    const ComparedObject* found = objects.find(wanted);
+    if (found == nullptr) found = live.find(wanted);
+    return found == nullptr ? nullptr : &found->tree;
+  });
+}
+
+// Pravega's servers cannot accept TLS and plain text at the same time, so no order avoids an outage. For authentication, the controllers
+// must issue tokens before the segment stores require them.
+ClientEffect pravega_effect(const effective::ServerConfig& was, const effective::ServerConfig& is) {
+  const bool adds_authentication = is.authentication && !was.authentication;
+  if (was.tls != is.tls) {
+    return {"Clients cannot connect until both the segment stores and the controllers are updated. After that, clients must use " +
+                std::string(is.tls ? "tls:// and trust the CA that signed the server certificates." : "tcp://.") +
+                (adds_authentication ? " Clients also need credentials." : ""),
+            Risk::disruptive};
   }
-  return !text_of(server_of(workload, *container, objects, live).variables, "BK_tlsProviderFactoryClass").empty();
+  if (!adds_authentication) return {};
+  return {
+      "From this stage on, clients need credentials. Restart the clients with credentials before the stage that updates the segment "
+      "stores.",
+      Risk::disruptive, is.component == Component::segment_store};
+}
+
+bool requires_credentials(const effective::ServerConfig& server) {
+  if (server.component == Component::zookeeper) return server.tls && server.text("ssl.clientAuth") == "need";
+  return server.property("bookieAuthProviderFactoryClass") != nullptr || (server.tls && server.is_enabled("tlsClientAuthentication"));
+}
+
+// ZooKeeper and the bookies accept plain text while they offer TLS, and they ignore credentials that they do not require.
+ClientEffect storage_effect(const effective::ServerConfig& was, const effective::ServerConfig& is) {
+  if (was.tls && !is.tls) {
+    return {"These servers stop accepting TLS. Clients that are not in the input must switch to plain text before this stage.", Risk::none,
+            true};
+  }
+  if (was.tls == is.tls && requires_credentials(is) && !requires_credentials(was)) {
+    return {"These servers start to require authentication. Clients that are not in the input need credentials before this stage.",
+            Risk::none, true};
+  }
+  return {};
 }
 
 }  // namespace
 
 ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_objects, const ComparedObject& after,
                            const ObjectIndex& new_objects, const LiveState& live) {
-  if (offers_storage_tls(before, old_objects, live) && !offers_storage_tls(after, new_objects, live)) {
-    return {"These servers stop accepting TLS. Clients that are not in the input must switch to plain text before this stage.", Risk::none,
-            true};
-  }
-  ClientChange change = client_change(old_objects, new_objects, live, after);
-  return {std::move(change.note), Risk::disruptive, change.controllers_first && after.node->component == Component::segment_store};
+  const std::optional<effective::ServerConfig> was = configuration_of(before, old_objects, live);
+  const std::optional<effective::ServerConfig> is = configuration_of(after, new_objects, live);
+  if (!was || !is) return {};
+  return is->product == Product::pravega ? pravega_effect(*was, *is) : storage_effect(*was, *is);
 }
 
 }  // namespace pvg

@@ -5,9 +5,8 @@
 #include <utility>
 
 #include "catalog/bookie_directories.h"
+#include "change/findings.h"
 #include "compare/fixed_fields.h"
-#include "compare/fixed_settings.h"
-#include "compare/left_files.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "graph/images.h"
@@ -91,7 +90,6 @@ class GroupPlanner {
   explicit GroupPlanner(RolloutState& state) : state_(state) {}
 
   void add_group(const Group& group) {
-    for (const Change& change : group.supports) check_support(change);
     Stage first;
     first.component = component_text(group.component);
     add_supports(group, first);
@@ -120,22 +118,6 @@ class GroupPlanner {
     const std::vector<Action> votes = size_actions(ensemble);
     claims.actions.insert(claims.actions.begin(), votes.begin(), votes.end());
     state_.out.stages.push_back(std::move(claims));
-  }
-
-  void check_support(const Change& change) {
-    if (change.before == nullptr) return;
-    const ObjectDifference& difference = *change.difference;
-    if (fixed_change(difference) == NewValue::never) {
-      state_.block(Risk::forbidden, Code::immutable_field, *change.after,
-                   "the NFS server and path of a PersistentVolume are immutable, so the API server would reject this change",
-                   "restore the previous NFS server and path");
-    }
-    if (change.after->kind != "PersistentVolumeClaim") return;
-    for (const FieldChange& field : difference.fields) {
-      if (!is_fixed(change.after->kind, field.path)) continue;
-      state_.block(Risk::forbidden, Code::immutable_field, *change.after, field.path + " is immutable after the PVC is created",
-                   "restore the previous value, or create a new PVC and copy the data to it");
-    }
   }
 
   static Risk risk_of(const Change& change) {
@@ -242,20 +224,6 @@ class GroupPlanner {
     }
     const WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
-    for (const std::string& claim : what.lost_claims) {
-      state_.block(
-          Risk::data_loss, Code::lost_claims, *change.after,
-          "the PVCs " + claim + "-" + change.after->name + "-* would no longer be mounted, so the pods would start without that data",
-          group.component == Component::bookie
-              ? "restore the previous directory options and spec.storage; or " + std::string(kNewBookies)
-              : std::string("restore the previous storage settings, such as spec.storageType of a ZookeeperCluster"));
-    }
-    if (const std::optional<ChangeProblem> problem = moved_directory(*change.before, *change.after)) {
-      state_.block(Risk::data_loss, Code::moved_storage, *change.after, problem->message, problem->hint);
-    }
-    if (const std::optional<ChangeProblem> problem = left_files(*change.before, *change.after, state_.live.objects())) {
-      state_.block(Risk::forbidden, Code::left_files, *change.after, problem->message, problem->hint);
-    }
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
     const bool is_only_fewer = is_stepwise && change.difference->fields.size() == 1;
     if (!is_only_fewer) {
@@ -284,7 +252,7 @@ class GroupPlanner {
     }
     add_notes(what, has_way_back, stage);
     if (group.component == Component::bookie && !what.kept_claims.empty()) {
-      stage.notes.push_back("To replace the existing PVCs, " + std::string(kNewBookies) + ".");
+      stage.notes.push_back("To replace the existing PVCs, " + std::string(change::kNewBookies) + ".");
     }
     note_clients(change.clients, stage);
     grow_claims(after, what, stage);
@@ -406,13 +374,6 @@ class GroupPlanner {
     const std::int64_t pods = *what.replicas_before;
     const Action settled = kubectl::change(after, after.tree);
     if (group.component == Component::bookie) {
-      const ComparedObject* config = first_of(group, is_bookie_config);
-      const Value* recovers = config == nullptr ? nullptr : member_at(config->tree, "data.BK_autoRecoveryDaemonEnabled");
-      if (recovers != nullptr && *recovers == Value("false")) {
-        state_.block(Risk::data_loss, Code::fewer_bookies, after,
-                     "auto-recovery is disabled, so the ledgers of a removed bookie would not be re-replicated",
-                     "set `autoRecovery: true` in the BookkeeperCluster and apply that change before you scale down");
-      }
       ComparedObject held = after;
       held.tree = with(after, "spec.replicas", pods);
       state_.removals.push_back({std::move(held), state_.live.pods_with_claims(after, pods), *what.replicas_after, pods, settled});
@@ -450,10 +411,6 @@ bool changes_field(const ObjectDifference& difference, std::string_view top) {
 
 std::string group_title(Component component, const Document& origin) {
   return concat({"the ", component_title(component), " of \"", metadata_text(origin.root, "name"), "\""});
-}
-
-void RolloutState::block(Risk risk, Code code, const ComparedObject& object, std::string message, std::string hint) {
-  out.blockers.push_back({risk, code, kubectl::title_of(object), {}, std::move(message), std::move(hint)});
 }
 
 void add_group(const Group& group, RolloutState& state) { GroupPlanner(state).add_group(group); }

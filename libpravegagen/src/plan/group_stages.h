@@ -55,8 +55,6 @@ struct RolloutState {
   std::multimap<std::string, const ComparedObject*> peers = {};  // Rendered and departing StatefulSets, by peer_key (gates.h).
   std::map<const ComparedObject*, Restart> restarts = {};        // By rendered workload.
   std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
-
-  void block(Risk risk, Code code, const ComparedObject& object, std::string message, std::string hint);
 };
 
 // Whether the field, or a field below it, differs.

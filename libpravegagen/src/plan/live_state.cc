@@ -6,7 +6,6 @@
 #include "compare/workload_change.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
-#include "rules/operator_status.h"
 
 namespace pvg {
 
@@ -96,21 +95,7 @@ bool LiveState::is_stalled(const ComparedObject& workload) const {
   return pods.ready < pods.wanted && (pods.ready == 0 || is_between_revisions(workload));
 }
 
-// The operators' resource says it; else that there are pods of the revision before.
-bool LiveState::is_way_back(const ComparedObject& workload, std::string_view version) const {
-  Document resource;
-  if (workload.node != nullptr) {
-    const Value& root = workload.node->origin->root;
-    const ComparedObject* live = find({std::string(root.text_at("apiVersion")),
-                                       std::string(root.text_at("kind")),
-                                       workload.namespace_,
-                                       std::string(metadata_text(root, "name")),
-                                       nullptr,
-                                       {}});
-    if (live != nullptr) resource.root = live->tree;
-  }
-  const OperatorStatus status = operator_status(resource);
-  if (!status.last_good_version.empty()) return status.is_between_versions() && version == status.last_good_version;
+bool LiveState::is_rolling_out(const ComparedObject& workload) const {
   const ComparedObject* live = find(workload);
   return live != nullptr && live->tree.find("status") != nullptr && (!pods_of(*live).is_seen || is_between_revisions(workload));
 }

@@ -15,6 +15,7 @@ class LiveState {
  public:
   explicit LiveState(const std::vector<ComparedObject>& objects);
   [[nodiscard]] const std::vector<ComparedObject>& objects() const { return *all_; }
+  [[nodiscard]] const ObjectIndex& index() const { return index_; }
 
   // nullptr: it is not there.
   [[nodiscard]] const ComparedObject* find(const ComparedObject& same) const;
@@ -27,8 +28,8 @@ class LiveState {
   // Whether no pod is ready, or an unfinished rollout has a pod that is not ready.
   [[nodiscard]] bool is_stalled(const ComparedObject& workload) const;
 
-  // Whether a version is the one that an upgrade of the workload came from which is not through: the way back is open.
-  [[nodiscard]] bool is_way_back(const ComparedObject& workload, std::string_view version) const;
+  // Whether the last change of the workload has not reached all of its pods, so that it can still be rolled back.
+  [[nodiscard]] bool is_rolling_out(const ComparedObject& workload) const;
 
   // How many pods of a set have had claims, when that is more than it has now: others were scaled away with their data.
   [[nodiscard]] std::int64_t pods_with_claims(const ComparedObject& set, std::int64_t replicas) const;

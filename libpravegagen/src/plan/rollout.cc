@@ -190,23 +190,14 @@ class RolloutPlanner {
     keep_referenced();
     std::erase_if(state_.gone, [&](const ComparedObject* object) {
       if (object->kind == "StatefulSet" && !claim_templates(*object).empty()) return !can_leave(*object);
-      if (!is_data(*object)) return false;
-      state_.block(Risk::data_loss, Code::lost_claims, *object,
-                   "the new input no longer renders this object, and deleting it can delete its data",
-                   "restore the settings that generate this object, or migrate the data first");
-      return true;
+      return is_data(*object);  // A plan never deletes stored data. The change rules report such objects.
     });
   }
 
   // Bookies leave one by one to the others that keep the same ledgers; for other servers there is no such way. The set itself goes with
   // the last of what is not made any more: by it a later plan finds the rest.
   bool can_leave(const ComparedObject& set) {
-    if (!is_bookies(set)) {
-      state_.block(Risk::data_loss, Code::lost_claims, set,
-                   "the new input no longer renders this StatefulSet, so the data on its PVCs would no longer be used",
-                   "undo the change that renames or removes this StatefulSet");
-      return false;
-    }
+    if (!is_bookies(set)) return false;
     const std::int64_t pods = replicas_of(set).value_or(1);
     const std::int64_t from = state_.live.pods_with_claims(set, pods);
     state_.out.expected.push_back(expected_to_go(set, state_.live.uid_of(set)));

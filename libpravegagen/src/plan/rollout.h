@@ -1,6 +1,6 @@
 // The way from the objects that there are to others: in which order, with which waits, at which risk. ZooKeeper comes first, then
-// bookies, segment stores and controllers, then the bookies that leave, then what is not made any more. What the resources
-// themselves must not change is spec_change.h's.
+// bookies, segment stores and controllers, then the bookies that leave, then what is not made any more. The rules that reject a
+// change are in change/.
 #pragma once
 
 #include <string>

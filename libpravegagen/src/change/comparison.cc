@@ -1,0 +1,132 @@
+#include "change/comparison.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "text/trim.h"
+
+namespace pvg::change {
+
+namespace {
+
+bool runs_server(const ComparedObject& object) { return is_workload(object) && effective::server_container(object.tree) != nullptr; }
+
+std::string_view container_name(const ComparedObject& workload) { return effective::server_container(workload.tree)->text_at("name"); }
+
+// Each old workload is compared with the new one of the same name. If no workload of a component keeps its name, as when bookies are
+// split into zones, the first new one stands for the replacement.
+void check_servers(const Cluster& cluster, Comparison& comparison) {
+  for (const ComparedObject* old : cluster.before) {
+    const ComparedObject* same = comparison.after.find(*old);
+    const bool is_in_place = same != nullptr && runs_server(*same);
+    const auto replaces = [&](const ComparedObject* other) { return container_name(*other) == container_name(*old); };
+    const auto replacement = std::find_if(cluster.after.begin(), cluster.after.end(), replaces);
+    if (!is_in_place && replacement == cluster.after.end()) continue;
+    check_server(comparison.old_server(*old), comparison.new_server(is_in_place ? *same : **replacement), is_in_place, comparison);
+  }
+}
+
+}  // namespace
+
+std::string_view verdict_text(Verdict verdict) {
+  constexpr auto kTexts =
+      std::to_array<std::string_view>({"notCompared", "uncertain", "prefersPlan", "needsPlan", "dataLoss", "forbidden"});
+  return kTexts.at(static_cast<std::size_t>(verdict));
+}
+
+std::string Finding::key() const { return code_text(code) + "=" + object; }
+
+bool Finding::is_same(const Finding& other) const {
+  return code == other.code && verdict == other.verdict && object == other.object && subject == other.subject && cluster == other.cluster;
+}
+
+effective::ServerConfig server_config(const ComparedObject& workload, std::initializer_list<const ObjectIndex*> indexes) {
+  const auto find = [&](std::string_view kind, std::string_view name) -> const Value* {
+    ComparedObject wanted{"v1", std::string(kind), workload.namespace_, std::string(name), nullptr, {}};
+    for (const ObjectIndex* index : indexes) {
+      if (const ComparedObject* found = index->find(wanted)) return &found->tree;
+    }
+    wanted.namespace_.clear();
+    for (const ObjectIndex* index : indexes) {
+      if (const ComparedObject* found = kind == "PersistentVolume" ? index->find(wanted) : nullptr) return &found->tree;
+    }
+    return nullptr;
+  };
+  return effective::server_config(workload.tree, workload.namespace_, find).value_or(effective::ServerConfig());
+}
+
+std::string title(const ComparedObject& object) { return concat({object.kind, "/", object.name}); }
+
+Comparison::Comparison(const Input& compared)
+    : input(compared),
+      before(input.before.objects),
+      after(input.after.objects),
+      old_context(input.before.context),
+      new_context(input.after.context),
+      ensembles({&input.before.objects, &input.after.objects, &input.before.context}) {
+  for (const ComparedObject& object : input.before.objects) {
+    if (runs_server(object)) clusters[cluster_of(object)].before.push_back(&object);
+  }
+  for (const ComparedObject& object : input.after.objects) {
+    if (runs_server(object)) clusters[cluster_of(object)].after.push_back(&object);
+  }
+  // A server can read any ConfigMap or Secret of its namespace. Only those that the user provides can belong to another resource.
+  bool has_changed_variables = !input.after.context.empty();
+  for (const ObjectDifference& difference : input.differences) {
+    const ComparedObject* now = after.find(difference.object);
+    const ComparedObject& object = now == nullptr ? difference.object : *now;
+    const auto owner = clusters.find(cluster_of(object));
+    if (owner != clusters.end()) owner->second.is_changed = true;
+    has_changed_variables = has_changed_variables || owner == clusters.end();
+  }
+  for (auto& [name, cluster] : clusters) {
+    cluster.name = name;
+    cluster.is_changed = cluster.is_changed || has_changed_variables || input.mode == Mode::operators;
+  }
+}
+
+Server Comparison::old_server(const ComparedObject& workload) const { return {workload, server_config(workload, {&before, &old_context})}; }
+
+// An object that the new input no longer has still exists in the cluster.
+Server Comparison::new_server(const ComparedObject& workload) const {
+  return {workload, server_config(workload, {&after, &new_context, &old_context, &before})};
+}
+
+void Comparison::report_object(const ComparedObject& object, Finding finding) {
+  finding.cluster = cluster_of(object);
+  if (finding.object.empty()) finding.object = title(object);
+  const auto cluster = clusters.find(finding.cluster);
+  const bool remains = cluster != clusters.end() && !cluster->second.after.empty();
+  const Node* node = remains ? cluster->second.after.front()->node : object.node;
+  finding.resource = node == nullptr ? nullptr : node->origin;
+  // Released versions named either the custom resource or the object in --accept, depending on the command.
+  const std::string code = code_text(finding.code) + "=";
+  finding.aliases.push_back(code + title(object));
+  finding.aliases.push_back(concat({code, finding.cluster.kind, "/", finding.cluster.name}));
+  const std::string identity =
+      concat({finding.key(), " ", finding.cluster.namespace_, " ", verdict_text(finding.verdict), finding.subject});
+  const auto [place, is_new] = reported_.emplace(identity, findings.size());
+  if (is_new) return findings.push_back(std::move(finding));
+  std::vector<std::string>& aliases = findings[place->second].aliases;
+  aliases.insert(aliases.end(), finding.aliases.begin(), finding.aliases.end());
+}
+
+void Comparison::report_cluster(const ComparedObject& object, Finding finding) {
+  const ClusterName cluster = cluster_of(object);
+  finding.object = concat({cluster.kind, "/", cluster.name});
+  report_object(object, std::move(finding));
+}
+
+std::vector<Finding> findings(const Input& input) {
+  Comparison comparison(input);
+  check_identities(comparison);
+  for (const auto& [name, cluster] : comparison.clusters) {
+    if (cluster.is_changed) check_servers(cluster, comparison);
+  }
+  check_replicas(comparison);
+  check_objects(comparison);
+  return std::move(comparison.findings);
+}
+
+}  // namespace pvg::change

@@ -1,0 +1,71 @@
+// What the change rules share: both sides of a comparison, indexed, and the findings so far.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "change/ensembles.h"
+#include "change/findings.h"
+#include "effective/server_config.h"
+
+namespace pvg::change {
+
+// A workload and the effective configuration of its server.
+struct Server {
+  const ComparedObject& workload;
+  effective::ServerConfig config;
+};
+
+// The workloads of one custom resource. One side is empty if the resource is added or removed.
+struct Cluster {
+  ClusterName name;
+  std::vector<const ComparedObject*> before;
+  std::vector<const ComparedObject*> after;
+  bool is_changed = false;
+};
+
+class Comparison {
+ public:
+  explicit Comparison(const Input& input);
+
+  // The workload must run one of the servers.
+  [[nodiscard]] Server old_server(const ComparedObject& workload) const;
+  [[nodiscard]] Server new_server(const ComparedObject& workload) const;
+
+  // Adds a finding about one object, or about the custom resource that the object belongs to. Repeated findings are merged.
+  void report_object(const ComparedObject& object, Finding finding);
+  void report_cluster(const ComparedObject& object, Finding finding);
+
+  const Input& input;
+  const ObjectIndex before;
+  const ObjectIndex after;
+  const ObjectIndex old_context;
+  const ObjectIndex new_context;
+  const Ensembles ensembles;
+  std::map<ClusterName, Cluster> clusters;
+  std::vector<Finding> findings;
+
+ private:
+  std::map<std::string, std::size_t> reported_;  // The index of each finding, by its identity.
+};
+
+// Returns the effective configuration of a workload's server. The objects that it references are looked up in the indexes, in order.
+[[nodiscard]] effective::ServerConfig server_config(const ComparedObject& workload, std::initializer_list<const ObjectIndex*> indexes);
+
+// Returns "Kind/name".
+[[nodiscard]] std::string title(const ComparedObject& object);
+
+// Checks the fields that the API server does not update, and the PVCs that would no longer be used.
+void check_objects(Comparison& comparison);
+// Checks the custom resources that are renamed, moved or removed.
+void check_identities(Comparison& comparison);
+// Checks the number of servers, and how many of them restart at once.
+void check_replicas(Comparison& comparison);
+// Checks the configuration of a server. `is_in_place` is false if the new server starts with new volumes and replaces the old one.
+void check_server(const Server& before, const Server& after, bool is_in_place, Comparison& comparison);
+void check_storage(const Server& before, const Server& after, Comparison& comparison);
+void check_file_owner(const Server& before, const Server& after, Comparison& comparison);
+
+}  // namespace pvg::change

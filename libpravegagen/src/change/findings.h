@@ -1,0 +1,67 @@
+// The change rules. They compare two sets of final objects and the effective configuration of their servers, so the verdict does not
+// depend on how a setting reached a server, or on whether the old objects were rendered or read from a cluster.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "compare/live_objects.h"
+#include "compare/object_difference.h"
+#include "schema/context.h"
+#include "text/diagnostic.h"
+
+namespace pvg::change {
+
+enum class Verdict : std::uint8_t {
+  not_compared,  // A value is not available, so the rules cannot tell whether it changes.
+  uncertain,     // The change is unsafe only under a condition that the rules cannot check.
+  prefers_plan,  // A plan makes the change safe. A plain apply disrupts the cluster.
+  needs_plan,    // A plan makes the change safe. A plain apply fails or loses data.
+  data_loss,     // The servers would not find their data. The user can override this with --accept.
+  forbidden,     // The API server rejects the change, or the servers would not work afterward.
+};
+[[nodiscard]] std::string_view verdict_text(Verdict verdict);  // "needsPlan"
+
+struct Finding {
+  Verdict verdict = Verdict::forbidden;
+  Code code = Code::immutable_field;
+  std::string subject;  // The property or field that changes. It distinguishes findings with the same code and object.
+  std::string message;
+  std::string hint;
+  FieldPath field = {};     // The field of the custom resource that usually causes the change, if there is one.
+  std::string object = {};  // A custom resource or one of its objects, as "Kind/name".
+  ClusterName cluster = {};
+  std::vector<std::string> aliases = {};  // Other --accept values that match this finding.
+  const Document* resource = nullptr;     // The custom resource: the new one, or the old one if the new input lacks it.
+
+  // Returns the --accept value, such as "PVG1907=PravegaCluster/pravega".
+  [[nodiscard]] std::string key() const;
+  [[nodiscard]] bool is_same(const Finding& other) const;
+};
+
+struct Side {
+  const std::vector<ComparedObject>& objects;
+  // Objects that are not compared but provide information: the ConfigMaps of the input, custom resources with a status, and for the old
+  // side everything else that was read from the cluster.
+  const std::vector<ComparedObject>& context;
+};
+
+struct Input {
+  Side before;
+  Side after;
+  const std::vector<ObjectDifference>& differences;  // Between the objects of both sides, with the API server's defaults filled in.
+  const std::vector<ClusterName>& replaced_bookies;  // BookkeeperClusters whose ledgers a plan can move to a new BookkeeperCluster.
+  std::function<bool(const ComparedObject&)> is_rolling_out;  // Whether some live pods of a workload still run its previous revision.
+  Mode mode = Mode::hardened;
+};
+
+[[nodiscard]] std::vector<Finding> findings(const Input& input);
+
+// The hint for a change that only new bookies can take.
+inline constexpr std::string_view kNewBookies =
+    "migrate to new bookies: rename the BookkeeperCluster in this change, update bookkeeperUri if it is set, and run `pravegagen plan`";
+
+}  // namespace pvg::change

@@ -1,0 +1,128 @@
+// The rules for fields that the API server does not update, and for PVCs that would no longer be used.
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "change/comparison.h"
+#include "compare/fixed_fields.h"
+#include "compare/workload_change.h"
+#include "program/kinds.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::change {
+
+namespace {
+
+constexpr std::string_view kRecreateAlone =
+    "run `pravegagen plan`, which recreates the object without deleting its pods or PersistentVolumeClaims";
+
+// Returns " from A to B", or nothing if a value is too large for a sentence.
+std::string scalar_change(const FieldChange& field) {
+  const auto is_scalar = [](const Value& value) { return !value.is_map() && !value.is_list(); };
+  const auto text = [](const Value& value) { return value.is_null() ? std::string("unset") : compact_json(value); };
+  return is_scalar(field.before) && is_scalar(field.after) ? " from " + text(field.before) + " to " + text(field.after) : std::string();
+}
+
+bool is_of_bookies(const ComparedObject& object) { return cluster_of(object).kind == kBookkeeperCluster.kind; }
+
+void check_immutable_field(const ComparedObject& object, const FieldChange& field, Comparison& comparison) {
+  for (const FixedField& fixed : fixed_fields()) {
+    if (fixed.kind != object.kind) continue;
+    const std::string path = fixed.path.text();
+    if (!is_at_or_below(field.path, path)) continue;
+    const std::string_view hint = fixed.way == NewValue::never
+                                      ? "restore the previous value, because it determines where the data is stored"
+                                  : fixed.way == NewValue::recreate_alone ? kRecreateAlone
+                                                                          : "run `pravegagen plan`, which deletes and recreates the object";
+    comparison.report_object(object,
+                             {fixed.way == NewValue::never ? Verdict::forbidden : Verdict::needs_plan, Code::immutable_field, path,
+                              concat({"in ", title(object), ", ", path, " cannot change", field.path == path ? scalar_change(field) : "",
+                                      ": the field is immutable, so the API server rejects the update"}),
+                              std::string(hint)});
+  }
+}
+
+void check_claim_field(const ComparedObject& claim, const FieldChange& field, Comparison& comparison) {
+  if (!is_at_or_below(field.path, "spec") || (!is_fixed(claim.kind, field.path) && is_growth(field))) return;
+  comparison.report_object(claim, {Verdict::forbidden, Code::immutable_field, field.path,
+                                   concat({"in ", title(claim), ", ", field.path, " cannot change", scalar_change(field),
+                                           ": the API server accepts only a size increase for an existing PersistentVolumeClaim"}),
+                                   "restore the previous value, or create a new PersistentVolumeClaim and copy the data to it"});
+}
+
+void check_claim_templates(const ObjectDifference& difference, const ComparedObject& set, Comparison& comparison) {
+  const WorkloadChange what = workload_change(difference, difference.object, set);
+  for (const std::string& name : what.lost_claims) {
+    comparison.report_object(
+        set, {Verdict::data_loss, Code::lost_claims, name,
+              concat({"the PersistentVolumeClaims ", name, "-", set.name,
+                      "-* would no longer be mounted, so the pods would start without that data"}),
+              is_of_bookies(set) ? concat({"restore the previous directory options and spec.storage; or ", kNewBookies})
+                                 : "restore the previous storage settings, such as spec.storageType of a ZookeeperCluster"});
+  }
+  for (const std::string& name : what.new_claims) {
+    comparison.report_object(set, {Verdict::needs_plan, Code::immutable_field, name,
+                                   concat({"the volumeClaimTemplate \"", name, "\" cannot be added to ", title(set),
+                                           ": volumeClaimTemplates are immutable, so the API server rejects the update"}),
+                                   concat({kRecreateAlone, " and then replaces the pods one at a time"})});
+  }
+  constexpr std::string_view kPrefix = "spec.volumeClaimTemplates[\"";
+  for (const FieldChange& field : difference.fields) {
+    const std::string_view path = field.path;
+    const std::size_t end = path.find("\"].");
+    if (!path.starts_with(kPrefix) || end == std::string_view::npos) continue;
+    const std::string_view inner = path.substr(end + 3);
+    comparison.report_object(
+        set, {Verdict::needs_plan, Code::immutable_field, field.path,
+              concat({"in the volumeClaimTemplate \"", path.substr(kPrefix.size(), end - kPrefix.size()), "\" of ", title(set), ", ", inner,
+                      " cannot change", scalar_change(field), ": volumeClaimTemplates are immutable"}),
+              inner == "spec.resources.requests.storage" && is_growth(field)
+                  ? "run `pravegagen plan`, which expands the volumes; their StorageClass must allow volume expansion"
+                  : concat({kRecreateAlone, "; the change then applies only to new PersistentVolumeClaims"})});
+  }
+}
+
+void check_removed_object(const ComparedObject& object, const std::set<std::string>& mounted_claims, Comparison& comparison) {
+  const bool is_storage = is_data(object);
+  if (!is_storage && claim_templates(object).empty()) return;
+  // A custom resource that is removed as a whole has its own finding.
+  const auto cluster = comparison.clusters.find(cluster_of(object));
+  if (cluster != comparison.clusters.end() && cluster->second.after.empty()) return;
+  Finding finding{Verdict::data_loss, Code::lost_claims, "",
+                  title(object) + (is_storage ? " is no longer rendered, and deleting or pruning it can delete the data on its volume"
+                                              : " is no longer rendered, so no pod would use the data on its PersistentVolumeClaims"),
+                  "undo the change that renames or removes this object, or migrate the data first"};
+  if (!is_storage && is_of_bookies(object)) {
+    finding.verdict = Verdict::needs_plan;
+    finding.hint = "run `pravegagen plan`, which decommissions its bookies one at a time";
+  } else if (object.kind == "PersistentVolumeClaim" && mounted_claims.contains(object.namespace_ + "/" + object.name)) {
+    finding.verdict = Verdict::needs_plan;
+    finding.hint = "the pods still mount this PersistentVolumeClaim, so exclude it from pruning; `pravegagen plan` keeps it";
+  }
+  comparison.report_object(object, std::move(finding));
+}
+
+}  // namespace
+
+void check_objects(Comparison& comparison) {
+  std::set<std::string> mounted_claims;
+  for (const ComparedObject& workload : comparison.input.after.objects) {
+    for (const Value& volume : items(at(workload.tree, {"spec", "template", "spec", "volumes"}))) {
+      const std::string_view claim = at(volume, "persistentVolumeClaim").text_at("claimName");
+      if (!claim.empty()) mounted_claims.insert(concat({workload.namespace_, "/", claim}));
+    }
+  }
+  for (const ObjectDifference& difference : comparison.input.differences) {
+    if (difference.kind == ChangeKind::removed) check_removed_object(difference.object, mounted_claims, comparison);
+    if (difference.kind != ChangeKind::changed) continue;
+    const ComparedObject& object = *comparison.after.find(difference.object);
+    for (const FieldChange& field : difference.fields) {
+      check_immutable_field(object, field, comparison);
+      if (object.kind == "PersistentVolumeClaim") check_claim_field(object, field, comparison);
+    }
+    if (object.kind == "StatefulSet") check_claim_templates(difference, object, comparison);
+  }
+}
+
+}  // namespace pvg::change

@@ -1,0 +1,120 @@
+#include "commands/previous_state.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "plan/bookie_heirs.h"
+#include "plan/live_state.h"
+
+namespace pvg {
+
+namespace {
+
+// Without a flag, the previous input has the mode that its RenderConfig sets, or else the mode of the new input.
+Run read_previous(const std::vector<Source>& sources, std::size_t new_count, const Run& now, CompileOptions& options,
+                  Diagnostics& problems) {
+  options.runs = true;
+  if (options.old_mode) options.mode = options.old_mode;
+  Run run = read(sources, options, problems, new_count);
+  const bool is_stated = options.mode || run.config.spec.mode;
+  options.mode = is_stated ? run.mode : now.mode;
+  if (options.mode == run.mode) return run;
+  problems = Diagnostics();
+  return read(sources, options, problems, new_count);
+}
+
+std::vector<ComparedObject> input_config_maps(const Run& run) {
+  std::vector<ComparedObject> out;
+  for (const InputConfigMap& map : run.program.config_maps)
+    out.push_back({"v1", "ConfigMap", map.namespace_, map.name, nullptr, map.document->root});
+  return out;
+}
+
+void set_namespace(const std::string& namespace_, std::vector<ComparedObject>& objects) {
+  for (ComparedObject& object : objects) object.namespace_ = namespace_;
+}
+
+bool has_only_namespace(const Run& run, std::string_view namespace_) {
+  bool result = true;
+  for_each_resource(run.program, [&](const auto& resource) { result = result && resource.namespace_ == namespace_; });
+  return result;
+}
+
+void read_previous_input(const std::vector<Source>& sources, std::size_t new_count, const Run& now, CompileOptions options,
+                         PreviousState& state, Diagnostics& diagnostics) {
+  Diagnostics problems;
+  Run& run = state.run;
+  run = read_previous(sources, new_count, now, options, problems);
+  const bool is_decoded = is_readable(problems);
+  if (is_decoded) {
+    run.platform.tool = now.platform.tool;  // The annotations for a tool are not a change.
+    complete(sources, options, run, problems);
+    compile(run, problems);
+  }
+  for (const Diagnostic& problem : problems.all()) {
+    if (problem.severity != Severity::error) continue;
+    // With these errors the objects are missing or ambiguous.
+    const bool is_fatal = !is_decoded || problem.code == Code::duplicate_in_outcome || problem.code == Code::bad_overlay;
+    if (is_fatal) diagnostics.add(problem);
+    if (!is_fatal && !state.ignored_error) state.ignored_error = problem;
+  }
+  state.before = compared_objects(run.graph);
+  state.context = input_config_maps(run);
+  for_each_resource(run.program, [&](const auto& resource) {
+    const Value& root = resource.document->root;
+    if (root.find("status") == nullptr) return;
+    state.context.push_back(
+        {std::string(root.text_at("apiVersion")), std::string(root.text_at("kind")), resource.namespace_, resource.name, nullptr, root});
+  });
+  // Operator mode renders a resource without a namespace into "default", while hardened mode leaves the namespace open. That is not a move.
+  const std::string open = now.mode == Mode::hardened ? "" : "default";
+  if (run.mode != now.mode && has_only_namespace(now, open) && has_only_namespace(run, open.empty() ? "default" : "")) {
+    set_namespace(open, state.before);
+    set_namespace(open, state.context);
+    for (ComparedObject& object : state.before) {
+      Value& metadata = *object.tree.find("metadata");
+      metadata.erase("namespace");
+      if (!open.empty()) metadata.set("namespace", open);
+    }
+  }
+}
+
+}  // namespace
+
+PreviousState previous_state(const std::vector<Source>& sources, std::size_t new_count, OldState old, const Run& now,
+                             const CompileOptions& options, Diagnostics& diagnostics) {
+  PreviousState state;
+  state.after = compared_objects(now.graph);
+  if (old == OldState::live) {
+    LiveSide live = live_side(sources, new_count, sources.size(), now.program, state.after, diagnostics);
+    state.before = std::move(live.objects);
+    state.context = std::move(live.state);
+    state.done_jobs = std::move(live.done_jobs);
+    // With an explicit namespace, no command of a plan depends on kubectl's context.
+    for (auto* objects : {&state.before, &state.after, &state.context, &state.done_jobs}) {
+      if (!live.namespace_.empty()) set_namespace(live.namespace_, *objects);
+    }
+  } else if (sources.size() > new_count && !refuse_blank(sources, new_count, diagnostics)) {
+    read_previous_input(sources, new_count, now, options, state, diagnostics);
+  }
+  state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
+  return state;
+}
+
+std::vector<change::Finding> change_findings(const PreviousState& state, const Run& now, const std::vector<ComparedObject>& after,
+                                             const std::vector<ObjectDifference>& differences) {
+  if (state.before.empty()) return {};
+  std::vector<ComparedObject> config_maps = input_config_maps(now);
+  for (ComparedObject& map : config_maps) {
+    if (map.namespace_.empty() && !after.empty()) map.namespace_ = after.front().namespace_;
+  }
+  const LiveState live(state.context);
+  return change::findings({{state.before, state.context},
+                           {after, config_maps},
+                           differences,
+                           state.replaced_bookies,
+                           [&](const ComparedObject& workload) { return live.is_rolling_out(workload); },
+                           now.mode});
+}
+
+}  // namespace pvg
