@@ -17,11 +17,12 @@
 namespace cli {
 
 std::vector<Command> all_commands() {
-  std::vector<Command> commands = {init_command(), render_command(),     validate_command(),   default_command(),       convert_command(),
-                                   lint_command(), graph_command(),      images_command(),     verify_command(),        diff_command(),
-                                   plan_command(), apply_command(),      teardown_command(),   status_command(),        adopt_command(),
-                                   fn_command(),   parameters_command(), explain_command(),    explain_modes_command(), schema_command(),
-                                   crd_command(),  jsonnet_command(),    completion_command(), man_command(),           version_command()};
+  std::vector<Command> commands = {init_command(),   render_command(), validate_command(),   default_command(),    convert_command(),
+                                   lint_command(),   graph_command(),  images_command(),     verify_command(),     diff_command(),
+                                   plan_command(),   apply_command(),  teardown_command(),   guard_command(),      status_command(),
+                                   adopt_command(),  fn_command(),     parameters_command(), explain_command(),    explain_modes_command(),
+                                   schema_command(), crd_command(),    jsonnet_command(),    completion_command(), man_command(),
+                                   version_command()};
   for (Command& command : commands) add_derived_options(command);
   return commands;
 }

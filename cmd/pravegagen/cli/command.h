@@ -89,6 +89,7 @@ struct Command {
 [[nodiscard]] Command plan_command();
 [[nodiscard]] Command apply_command();
 [[nodiscard]] Command teardown_command();
+[[nodiscard]] Command guard_command();
 [[nodiscard]] Command fn_command();
 [[nodiscard]] Command parameters_command();
 [[nodiscard]] Command status_command();

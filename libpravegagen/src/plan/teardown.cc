@@ -11,6 +11,7 @@
 #include "compare/workload_change.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
+#include "plan/guard_permits.h"
 #include "plan/kubectl.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
@@ -89,7 +90,10 @@ class TeardownPlanner {
       if (is_one(object) && object.node->role == Role::autoscaler) stage.actions.push_back(kubectl::remove(object));
     }
     for (const ComparedObject& object : input_.objects) {
-      if (is_one(object) && is_workload(object)) stage.actions.push_back(kubectl::remove_with_pods(object));
+      if (!is_one(object) || !is_workload(object)) continue;
+      const bool is_guarded = object.node->component == Component::bookie || object.node->component == Component::zookeeper;
+      if (is_guarded) stage.actions.push_back(guard::permit_deletion(object));
+      stage.actions.push_back(kubectl::remove_with_pods(object));
     }
     for (const ComparedObject& object : input_.objects) {
       if (is_one(object) && object.node->role == Role::external_service) stage.actions.push_back(kubectl::remove(object));
