@@ -39,7 +39,7 @@ void apply_manifests(Session& session, const Value& action) {
 // is ignored, because removing it would restart the pods again.
 Value dry_run_fields(const Target& target, Session::Words words, const std::string& manifest) {
   words.insert(words.end(), {"--dry-run=server", "-o", "json"});
-  Session::Reply reply = target.session.attempt(target.namespace_, words, manifest);
+  Session::Reply reply = target.session.retry(target.namespace_, words, manifest);
   if (reply.failure) return {};
   const Value object = parse_json(std::move(reply.output));
   Value spec = at(object, "spec");

@@ -133,8 +133,8 @@ int plan_and_run_inputs(const Arguments& arguments, const Planner& planner, Sess
   const std::vector<pvg::ComparedObject> rendered = object_names(result);
   const std::string cluster = session.open();
   print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(rendered, session)) + "\n");
-  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, std::string& output) {
-    return session.run_once(namespace_, std::move(words), output);
+  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
+    return session.run_once(namespace_, std::move(words), is_quiet, output);
   };
   options.format = pravegagen::Format::json;
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.

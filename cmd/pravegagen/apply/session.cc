@@ -77,8 +77,8 @@ std::string Session::open() {
   return out;
 }
 
-Failure Session::run_once(std::string_view namespace_, Words words, std::string& output) {
-  Reply reply = call(namespace_, std::move(words), {}, std::nullopt, false);
+Failure Session::run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output) {
+  Reply reply = call(namespace_, std::move(words), {}, std::nullopt, is_quiet);
   output = std::move(reply.output);
   return reply.failure;
 }
@@ -103,15 +103,20 @@ Session::Reply Session::attempt(std::string_view namespace_, const Words& words,
   }
 }
 
-std::string Session::run(std::string_view namespace_, const Words& words, std::string_view input) {
+Session::Reply Session::retry(std::string_view namespace_, const Words& words, std::string_view input) {
   constexpr int kAttempts = 4;
   for (int count = 1;; ++count) {
     Reply reply = attempt(namespace_, words, input);
-    if (!reply.failure || count == kAttempts) display_.print_output(reply.errors);
-    if (!reply.failure) return std::move(reply.output);
-    if (count == kAttempts) throw Stopped(kCannotReadOrWrite, *reply.failure);
+    if (!reply.failure || count == kAttempts) return reply;
     sleep(count * std::chrono::milliseconds(500));
   }
+}
+
+std::string Session::run(std::string_view namespace_, const Words& words, std::string_view input) {
+  Reply reply = retry(namespace_, words, input);
+  display_.print_output(reply.errors);
+  if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
+  return std::move(reply.output);
 }
 
 std::vector<pvg::Value> Session::get(std::string_view namespace_, Words words) {

@@ -55,11 +55,13 @@ class Session {
   [[nodiscard]] std::string open();
   [[nodiscard]] const std::string& default_namespace() const { return default_namespace_; }
 
-  // Runs kubectl once, with this process's standard error, where an authentication plugin can show its instructions.
-  [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, std::string& output);
+  // Runs kubectl once. Unless `is_quiet`, it uses this process's standard error, where an authentication plugin can show its instructions.
+  [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output);
   // Runs kubectl, and repeats the command after a lost connection. The reply has a failure if the API server rejected the command.
   [[nodiscard]] Reply attempt(std::string_view namespace_, const Words& words, std::string_view input = {});
-  // Like attempt(), but also retries a rejected command a few times, because it can conflict with a controller. Throws Stopped if it fails.
+  // Like attempt(), but also retries a rejected command a few times, because it can conflict with a controller.
+  [[nodiscard]] Reply retry(std::string_view namespace_, const Words& words, std::string_view input = {});
+  // Like retry(), but returns the output, and throws Stopped if the command fails.
   std::string run(std::string_view namespace_, const Words& words, std::string_view input = {});
   // Runs `kubectl get WORD...` and returns the objects that exist.
   [[nodiscard]] std::vector<pvg::Value> get(std::string_view namespace_, Words words);

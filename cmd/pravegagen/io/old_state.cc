@@ -15,9 +15,11 @@ namespace {
 Failure ask_kubectl(const Inputs& resources, pravegagen::Options options, Inputs& live) {
   options.format = pravegagen::Format::yaml;
   // Invalid input renders no objects, so kubectl is not run.
-  const auto get = [](const std::string& namespace_, std::vector<std::string> words, std::string& output) {
+  const auto get = [](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
-    return run_kubectl(std::move(words), [&](std::string_view bytes) { output += bytes; });
+    KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
+    if (is_quiet) call.take_errors = [](std::string_view /*ignored*/) {};
+    return run_kubectl(std::move(call));
   };
   return read_live_objects(object_names(pravegagen::render(resources.list, options)), get, live);
 }
@@ -41,17 +43,23 @@ std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered
 Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const KubectlGet& get, Inputs& live) {
   std::string kinds;
   for (const pvg::ListedKind& kind : pvg::kListedKinds) kinds.append(kinds.empty() ? "" : ",").append(kind.short_name);
-  const auto add = [&](const std::string& namespace_, std::vector<std::string> words) {
+  const auto add = [&](const std::string& namespace_, std::vector<std::string> words, bool is_optional = false) {
     words.insert(words.begin(), "get");
     words.insert(words.end(), {"-o", "json"});
     std::string& text = live.texts.emplace_back();
-    Failure failure = get(namespace_, std::move(words), text);
+    Failure failure = get(namespace_, std::move(words), is_optional, text);
+    if (failure) text.clear();
     if (!text.empty()) live.list.push_back({"<kubectl>", text});
     return failure;
   };
   for (const pvg::LiveQuery& query : pvg::live_queries(rendered)) {
     if (query.lists) {
       if (Failure failure = add(query.namespace_, {kinds})) return failure;
+      // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
+      if (live.texts.back().empty()) live.list.push_back({"<kubectl>", ""});
+      for (const std::string_view types : pvg::kOptionalTypes) {
+        static_cast<void>(add(query.namespace_, {std::string(types), "-l", std::string(pvg::kManagedSelector)}, true));
+      }
     }
     if (query.named.empty()) continue;
     std::vector<std::string> names;
@@ -60,8 +68,6 @@ Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, cons
     names.emplace_back("--ignore-not-found");
     if (Failure failure = add(query.namespace_, std::move(names))) return failure;
   }
-  // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
-  if (live.list.empty()) live.list.push_back({"<kubectl>", ""});
   return std::nullopt;
 }
 

@@ -18,8 +18,9 @@ namespace cli {
 // Returns the rendered objects without their trees.
 [[nodiscard]] std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered);
 
-// Runs kubectl with the words in a namespace, or in the default namespace if that is empty.
-using KubectlGet = std::function<Failure(const std::string& namespace_, std::vector<std::string> words, std::string& output)>;
+// Runs kubectl with the words in a namespace, or in the default namespace if that is empty. If `is_quiet`, its errors are not shown.
+using KubectlGet =
+    std::function<Failure(const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output)>;
 
 // Reads the live objects that the library needs in order to compare the cluster with the rendered objects.
 [[nodiscard]] Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const KubectlGet& get, Inputs& live);

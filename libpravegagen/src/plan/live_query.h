@@ -34,10 +34,19 @@ inline constexpr auto kListedKinds = std::to_array<ListedKind>({
     {"v1", "Pod", "pods"},
 });
 
+// A plan also deletes objects of these types that are no longer rendered, if it sees them. A client should list those that have the label
+// kManagedSelector, one group of types at a time. It can ignore a failure: a cluster can lack the CRDs, and a user the permission.
+inline constexpr auto kOptionalTypes = std::to_array<std::string_view>({
+    "roles,rolebindings",
+    "podmonitors.monitoring.coreos.com,prometheusrules.monitoring.coreos.com",
+    "certificates.cert-manager.io",
+});
+inline constexpr std::string_view kManagedSelector = "app.kubernetes.io/managed-by=pravegagen";
+
 // The objects to read from one namespace.
 struct LiveQuery {
   std::string namespace_;                    // Empty for cluster-scoped objects and for the client's default namespace.
-  bool lists = false;                        // Whether to list all objects of kListedKinds.
+  bool lists = false;                        // Whether to list kListedKinds and kOptionalTypes.
   std::vector<const ComparedObject*> named;  // Rendered objects of other kinds. Reading them by name avoids reading unrelated Secrets.
 };
 

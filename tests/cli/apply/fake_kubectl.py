@@ -59,6 +59,8 @@ def key_of(argument: str) -> str:
 def get(words: list[str], objects: dict[str, Any]) -> None:
     if words[1].startswith("sts,"):
         found = [obj for obj in objects.values() if obj["kind"] in LISTED_KINDS]
+    elif words[1].startswith("podmonitors."):
+        found = [obj for obj in objects.values() if obj["kind"] == "PodMonitor"]
     else:
         known = {**objects, **pods_of(objects)}
         found = [known[key_of(word)] for word in words if "/" in word and word[0] != "-" and key_of(word) in known]
@@ -102,6 +104,8 @@ def main(words: list[str]) -> str | None:
         return "Error from server (Forbidden): not allowed"
     if words[0] in WRITES and os.path.exists("hang"):
         time.sleep(60)
+    if words[1].startswith("certificates."):
+        return 'error: the server does not have a resource type "certificates"'
     objects = json.loads(read("cluster.json")) if os.path.exists("cluster.json") else {}
     if words[0] == "get":
         get(words, objects)

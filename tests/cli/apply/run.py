@@ -103,11 +103,13 @@ class ApplyTest(unittest.TestCase):
         for call in self.calls()[1:]:
             self.assertIn("--kubeconfig=my config --context=other -n prod", call)
 
-    def test_reads_every_kind_that_the_input_renders(self) -> None:
+    def test_reads_every_kind_that_the_input_renders_or_rendered(self) -> None:
         monitoring = "--set=RenderConfig.spec.monitoring.podMonitor=true"
         self.expect(0, "apply", monitoring)
         self.assertIn("PodMonitor/zk", self.objects())
         self.assert_up_to_date(monitoring)
+        self.assertNotIn("certificates", self.expect(0, "apply")[1])
+        self.assertNotIn("PodMonitor/zk", self.objects())
 
     def test_needs_yes_without_a_terminal(self) -> None:
         self.expect(0, "apply")
@@ -150,7 +152,7 @@ class ApplyTest(unittest.TestCase):
             output, errors = self.expect(1, *command, "--yes")
             self.assertIn("an operator manages this cluster through ZookeeperCluster/zk", errors)
             self.assertEqual((output, self.writes()), ("", []))
-        self.assertNotIn("first installation", self.expect(0, "plan", "--from-cluster")[0])
+        self.assertIn("PVG1913", self.expect(1, "plan", "--from-cluster")[0])
 
     def test_reports_a_missing_kubectl_and_an_unknown_context(self) -> None:
         self.assertIn("cannot locate context unknown", self.expect(4, "apply", "--context=unknown")[1])
