@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <set>
@@ -17,6 +16,7 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "io/data_health.h"
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/kubectl.h"
@@ -119,24 +119,6 @@ int print_jobs(const Arguments& arguments, pravegagen::Options options) {
 // What is told of each cluster is made of these.
 constexpr std::string_view kKinds = "sts,deploy,pods,pvc,svc,pdb,job";
 
-// "1h30m", as kubectl takes it for --timeout.
-std::chrono::seconds duration_of(std::string_view text) {
-  std::int64_t sum = 0;
-  const char* at = text.data();
-  const char* const end = at + text.size();
-  while (at != end) {
-    std::int64_t number = 0;
-    const auto [unit, error] = std::from_chars(at, end, number);
-    const std::int64_t seconds = unit == end ? 0 : *unit == 'h' ? 3600 : *unit == 'm' ? 60 : *unit == 's' ? 1 : 0;
-    constexpr std::int64_t kMost = 1'000'000;
-    if (error != std::errc() || number < 0 || number > kMost || seconds == 0) break;
-    sum += number * seconds;
-    at = unit + 1;
-  }
-  if (at != end || text.empty()) throw UsageError("--wait must be a duration such as 90s, 10m or 1h30m, got '" + std::string(text) + "'");
-  return std::chrono::seconds(sum);
-}
-
 // Names of clusters have no dots, and files of resources have an ending.
 bool is_name(const std::string& operand) { return operand.find_first_of("./") == std::string::npos && operand != "-" && !operand.empty(); }
 
@@ -154,13 +136,13 @@ std::set<std::string> namespaces_of(const Inputs& inputs, const pravegagen::Opti
 }
 
 // One look at the clusters; nothing when they could not be looked at.
-Failure look(pravegagen::Watch& watch, const std::set<std::string>& namespaces) {
+Failure look(const std::set<std::string>& namespaces, const ReadStream& read) {
   for (const std::string& namespace_ : namespaces) {
     std::vector<std::string> words = {"get", std::string(kKinds), "-o", "json"};
     if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
     const std::string stream = "kubectl" + std::string(namespace_.empty() ? "" : " -n ") + namespace_;
-    if (Failure failure = run_kubectl(words, [&](std::string_view bytes) { watch.read(stream, bytes); })) return failure;
-    watch.read(stream, {});
+    if (Failure failure = run_kubectl(words, [&](std::string_view bytes) { read(stream, bytes); })) return failure;
+    read(stream, {});
   }
   return std::nullopt;
 }
@@ -169,7 +151,7 @@ Failure look(pravegagen::Watch& watch, const std::set<std::string>& namespaces) 
 int ask(const Arguments& given, const pravegagen::Options& options) {
   using Clock = std::chrono::steady_clock;
   constexpr std::chrono::seconds kPause{2};
-  const Clock::time_point end = Clock::now() + (given.has("wait") ? duration_of(given.value("wait")) : std::chrono::seconds(0));
+  const Clock::time_point end = Clock::now() + (given.has("wait") ? duration_option(given, "wait") : std::chrono::seconds(0));
   Arguments arguments = given;
   const auto files = std::stable_partition(arguments.operands.begin(), arguments.operands.end(), is_name);
   const std::vector<std::string> names(arguments.operands.begin(), files);
@@ -180,14 +162,26 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   }
   const std::set<std::string> namespaces = namespaces_of(inputs, options);
+  pravegagen::Options as_json = options;
+  as_json.format = pravegagen::Format::json;
   while (true) {
     pravegagen::Watch watch(inputs.list, options);
     if (!watch.opened().ok()) return print_result(watch.opened(), arguments);
-    for (const std::string& name : names) watch.select(name);
-    if (const Failure failure = look(watch, namespaces)) return io_failure(*failure);
-    const pravegagen::Result now = watch.status();
+    pravegagen::Watch json(inputs.list, as_json);
+    for (const std::string& name : names) {
+      watch.select(name);
+      json.select(name);
+    }
+    const ReadStream read = [&](const std::string& stream, std::string_view bytes) {
+      watch.read(stream, bytes);
+      json.read(stream, bytes);
+    };
+    if (const Failure failure = look(namespaces, read)) return io_failure(*failure);
+    const pravegagen::Result first = json.status();
     const auto left = end - Clock::now();
-    if ((now.ok() && now.finding_count() == 0) || left <= Clock::duration::zero()) {
+    if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
+      if (first.ok()) read_data_health(first.output(), read);
+      const pravegagen::Result now = watch.status();
       const int code = print_colored(now, arguments);
       return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
     }
@@ -242,7 +236,10 @@ Command status_command() {
       "Show whether each Pravega, BookKeeper and ZooKeeper cluster is ready. This command runs 'kubectl get', or reads its output "
       "from --live. It does not change the cluster.\n\n"
       "The report shows the desired, current, ready and up-to-date pod counts. It also lists crashing containers, image pull "
-      "failures, unbound volumes, unschedulable pods, load balancers without an address, and failed Jobs.\n\n"
+      "failures, unbound volumes, unschedulable pods, load balancers without an address, and failed Jobs. If a bookie or a "
+      "ZooKeeper member has lost its volume, the report shows the command that repairs it.\n\n"
+      "Without --live, the report also shows read-only bookies and under-replicated ledgers. This uses 'kubectl exec' in one bookie, and "
+      "does not affect the exit code.\n\n"
       "To check only some clusters, pass their names or the files with their custom resources. If you pass files, the report also lists "
       "the StatefulSets and Deployments that are missing from the cluster. Write a directory as ./DIR, because an argument without a dot "
       "or a slash is treated as a cluster name. Cluster names cannot be used with --live.\n\n"

@@ -58,6 +58,11 @@ void take(Document document, ObservedObjects& objects, Diagnostics& diagnostics)
   if (type == "BOOKMARK") return;
   if (is_event) document.root = Value(*root.find("object"));
   for (const ComparedObject& object : live_objects({std::move(document)}, diagnostics)) {
+    if (object.kind == "Event") {
+      const std::string name(at(object.tree, "involvedObject").text_at("name"));
+      const auto claim = objects.find(object_key({"v1", "PersistentVolumeClaim", object.namespace_, name, nullptr, {}}));
+      if (claim != objects.end()) observe_event(object.tree, claim->second);
+    }
     std::optional<ObservedObject> observed = observed_object(object);
     if (!observed) continue;
     const std::string key = object_key(object);

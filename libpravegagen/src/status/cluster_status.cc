@@ -41,7 +41,11 @@ class Judge {
     for (const ObservedObject* object : members_.objects) {
       if (object->workload) add_workload(*object);
       if (object->pod && !object->pod->is_going) add_pod(*object);
-      for (const Trouble& trouble : object->troubles) find(title_of(object->kind, object->name), trouble);
+      if (object->data) out_.data = object->data;
+      for (const Trouble& trouble : object->troubles) {
+        find(title_of(object->kind, object->name), trouble);
+        if (!trouble.replace_if.empty()) out_.findings.back().repair = replace_command(*object);
+      }
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
     if (out_.components.empty())
@@ -57,6 +61,18 @@ class Judge {
 
  private:
   void find(std::string object, Trouble trouble) { out_.findings.push_back({std::move(object), std::move(trouble)}); }
+
+  // Returns an empty string unless the object is a bookie or a ZooKeeper member, or a PVC of one.
+  [[nodiscard]] std::string replace_command(const ObservedObject& object) const {
+    if (object.component != Component::bookie && object.component != Component::zookeeper) return {};
+    const auto is_its_pod = [&](const ObservedObject* other) {
+      return other->pod && (other == &object || (object.kind != "Pod" && object.name.ends_with("-" + other->name)));
+    };
+    const auto pod = std::find_if(members_.objects.begin(), members_.objects.end(), is_its_pod);
+    if (pod == members_.objects.end()) return {};
+    const std::string& namespace_ = out_.cluster.namespace_;
+    return concat({"pravegagen apply --replace=", (*pod)->name, namespace_.empty() ? "" : " -n ", namespace_, " FILE"});
+  }
 
   ComponentStatus& component(Component component) {
     const auto found =

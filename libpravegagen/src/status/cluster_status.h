@@ -36,6 +36,7 @@ struct ComponentStatus {
 struct Finding {
   std::string object;  // "Pod/bk-bookie-2"
   Trouble trouble;
+  std::string repair = {};  // The command that repairs the pod if Trouble::replace_if is true.
 };
 
 struct Condition {
@@ -53,6 +54,7 @@ struct ClusterStatus {
   std::vector<Condition> own_conditions;  // PodsReady, Upgrading, Error: as the operators have them
   std::vector<std::string> ready_pods;
   std::vector<std::string> unready_pods;
+  std::optional<DataHealth> data;
   std::string current_version;
   std::string target_version;  // empty when no other one is on its way
 

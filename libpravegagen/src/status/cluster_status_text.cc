@@ -44,6 +44,8 @@ void append_findings(std::string& out, const std::vector<Finding>& findings, Wei
     out.append(printable(finding.trouble.reason));
     if (!finding.trouble.message.empty()) out.append(": ").append(printable(finding.trouble.message));
     out += "\n";
+    if (finding.repair.empty()) continue;
+    out.append("               ").append(finding.trouble.replace_if).append(", run: ").append(printable(finding.repair)).append("\n");
   }
   if (count > kMostFindings) out.append("               and ").append(std::to_string(count - kMostFindings)).append(" more\n");
 }
@@ -101,14 +103,30 @@ Value value_of(const ClusterStatus& cluster) {
                                    {"object", finding.object},
                                    {"reason", finding.trouble.reason},
                                    {"message", finding.trouble.message}}));
+    if (finding.repair.empty()) continue;
+    findings.back().set("repair", Value::map({{"when", finding.trouble.replace_if}, {"command", finding.repair}}));
   }
-  return Value::map({{"kind", cluster.cluster.kind},
-                     {"namespace", cluster.cluster.namespace_},
-                     {"name", cluster.cluster.name},
-                     {"conditions", value_of(cluster.conditions)},
-                     {"components", Value(std::move(components))},
-                     {"findings", Value(std::move(findings))},
-                     {"status", operator_status(cluster)}});
+  Value out = Value::map({{"kind", cluster.cluster.kind},
+                          {"namespace", cluster.cluster.namespace_},
+                          {"name", cluster.cluster.name},
+                          {"conditions", value_of(cluster.conditions)},
+                          {"components", Value(std::move(components))},
+                          {"findings", Value(std::move(findings))},
+                          {"status", operator_status(cluster)}});
+  if (cluster.data) {
+    Value::List bookies;
+    for (const std::string& id : cluster.data->read_only_bookies) bookies.push_back(Value(id));
+    out.set("data", Value::map({{"readOnlyBookies", Value(std::move(bookies))},
+                                {"underReplicatedLedgers", cluster.data->under_replicated_ledgers}}));
+  }
+  return out;
+}
+
+void append_data_health(std::string& out, const ClusterStatus& cluster) {
+  if (!cluster.data) return;
+  out.append("  data            read-only bookies: ").append(std::to_string(cluster.data->read_only_bookies.size()));
+  out.append(", under-replicated ledgers: ").append(std::to_string(cluster.data->under_replicated_ledgers));
+  out.append(cluster.is_ready() ? "\n" : " (a missing bookie counts only after lostBookieRecoveryDelay)\n");
 }
 
 }  // namespace
@@ -137,6 +155,7 @@ std::string cluster_statuses_text(const std::vector<ClusterStatus>& clusters) {
       out.append(std::to_string(one.current)).append(" current, ").append(std::to_string(one.ready)).append(" ready, ");
       out.append(std::to_string(one.updated)).append(" up-to-date\n");
     }
+    append_data_health(out, cluster);
     for (const Weight weight : {Weight::blocks, Weight::waits, Weight::note}) append_findings(out, cluster.findings, weight);
   }
   return out;

@@ -13,6 +13,9 @@ namespace pvg {
 
 namespace {
 
+constexpr std::string_view kIfVolumeLost = "If the volume or its node is permanently lost";
+constexpr std::string_view kIfDataInvalid = "If the log shows an invalid cookie or damaged data files";
+
 std::string_view text_at(const Value& root, std::string_view path) {
   const Value* value = member_at(root, path);
   return value != nullptr && value->is_string() ? std::string_view(value->string()) : std::string_view();
@@ -155,10 +158,11 @@ void add_container_trouble(const Value& container, std::vector<Trouble>& out) {
     std::string message = name + ": " + std::string(text_at(container, "state.waiting.message"));
     const std::string before = ended(container, "lastState.terminated");
     if (!before.empty()) message += "; " + before;
-    out.push_back({Weight::blocks, std::string(reason), std::move(message)});
+    out.push_back({Weight::blocks, std::string(reason), std::move(message), reason == "CrashLoopBackOff" ? kIfDataInvalid : ""});
   } else if (number_at(container, "state.terminated.exitCode") != 0) {
+    const std::string_view cause = text_at(container, "state.terminated.reason");
     out.push_back(
-        {Weight::blocks, std::string(text_at(container, "state.terminated.reason")), name + ": " + ended(container, "state.terminated")});
+        {Weight::blocks, std::string(cause), name + ": " + ended(container, "state.terminated"), cause == "Error" ? kIfDataInvalid : ""});
   }
 }
 
@@ -166,6 +170,20 @@ void add_container_trouble(const Value& container, std::vector<Trouble>& out) {
 Weight scheduling_weight(const Value& scheduled) {
   const bool is_volume = scheduled.text_at("message").find("unbound immediate PersistentVolumeClaims") != std::string_view::npos;
   return is_volume ? Weight::waits : Weight::blocks;
+}
+
+// The scheduler has no reason code for a volume that is missing or pinned to an unavailable node.
+bool has_unusable_volume(const Value& scheduled) {
+  constexpr auto kPhrases = std::to_array<std::string_view>(
+      {"volume node affinity", "PersistentVolume's node affinity", "no available volume zone", "non-existent p", "is being deleted"});
+  return std::any_of(kPhrases.begin(), kPhrases.end(),
+                     [&](std::string_view phrase) { return scheduled.text_at("message").find(phrase) != std::string_view::npos; });
+}
+
+// When a node stops responding, Kubernetes marks its pods as not ready, but nothing updates the state of their containers.
+bool is_on_lost_node(const Value& tree) {
+  const Value* ready = condition(tree, "Ready");
+  return is(ready, "False") && ready->text_at("reason").empty() && is(condition(tree, "ContainersReady"), "True");
 }
 
 std::vector<Trouble> pod_troubles(const Value& tree) {
@@ -178,8 +196,10 @@ std::vector<Trouble> pod_troubles(const Value& tree) {
     out.push_back({Weight::note, reason.empty() ? "Failed" : std::string(reason), std::string(text_at(tree, "status.message"))});
     return out;
   }
-  if (const Value* scheduled = condition(tree, "PodScheduled"); is(scheduled, "False"))
+  if (const Value* scheduled = condition(tree, "PodScheduled"); is(scheduled, "False")) {
     out.push_back(trouble_of(*scheduled, scheduling_weight(*scheduled)));
+    if (has_unusable_volume(*scheduled)) out.back().replace_if = kIfVolumeLost;
+  }
   for (const std::string_view list : {"status.initContainerStatuses", "status.containerStatuses"}) {
     for_each_item(tree, list, [&](const Value& container) { add_container_trouble(container, out); });
   }
@@ -204,6 +224,12 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   if (!is_going) out.troubles = pod_troubles(tree);
   const Value* owner = controller_of(tree);
   if (owner != nullptr && owner->text_at("kind") == "Job") return;
+  if (owner != nullptr && owner->text_at("kind") == "StatefulSet" && is_on_lost_node(tree)) {
+    out.troubles = {
+        {is_going ? Weight::blocks : Weight::waits, "NodeLost",
+         "node " + std::string(text_at(tree, "spec.nodeName")) + " does not respond, and the pod is not recreated until it does",
+         kIfVolumeLost}};
+  }
   ObservedPod pod;
   if (owner != nullptr) pod.owner = owner->text_at("name");
   pod.revision = text_at(tree, "metadata.labels.controller-revision-hash");
@@ -215,11 +241,37 @@ void observe_pod(const Value& tree, ObservedObject& out) {
 
 std::vector<Trouble> claim_troubles(const Value& tree) {
   const std::string_view phase = text_at(tree, "status.phase");
+  if (phase == "Lost") return {{Weight::blocks, "Lost", "the PersistentVolume of this PVC no longer exists", kIfVolumeLost}};
+  if (member_at(tree, "metadata.deletionTimestamp") != nullptr) {
+    return {{Weight::note, "Terminating", "the PVC is deleted as soon as no pod uses it", "If its pod must keep running"}};
+  }
   if (phase == "Bound") return {};
-  if (phase == "Lost") return {{Weight::blocks, "Lost", "the PersistentVolume of this PVC no longer exists"}};
   const std::string_view storage_class = text_at(tree, "spec.storageClassName");
+  if (storage_class.empty() && phase == "Pending" && text_at(tree, "spec.volumeName").empty()) {
+    return {{Weight::blocks, "Unbound", "the PVC has no StorageClass and no matching PersistentVolume; create a default StorageClass"}};
+  }
   return {{Weight::waits, "Unbound",
            "the PVC is not yet bound to a volume" + (storage_class.empty() ? "" : " of StorageClass " + std::string(storage_class))}};
+}
+
+void observe_health(const Value& tree, ObservedObject& out) {
+  if (const std::string_view error = tree.text_at("error"); !error.empty()) {
+    out.troubles = {
+        {Weight::note, "DataHealthUnknown", "cannot check for read-only bookies and under-replicated ledgers: " + std::string(error)}};
+    return;
+  }
+  DataHealth& data = out.data.emplace();
+  for_each_item(tree, "readOnlyBookies", [&](const Value& id) {
+    if (!id.is_string()) return;
+    data.read_only_bookies.push_back(id.string());
+    out.troubles.push_back(
+        {Weight::note, "ReadOnly", "bookie " + id.string() + " rejects writes; its disk may be full, or a plan is decommissioning it"});
+  });
+  data.under_replicated_ledgers = number_at(tree, "underReplicatedLedgers");
+  if (data.under_replicated_ledgers > 0) {
+    out.troubles.push_back({Weight::note, "UnderReplicated",
+                            "some ledgers are missing replicas; auto-recovery needs a spare writable bookie to restore them"});
+  }
 }
 
 std::vector<Trouble> service_troubles(const Value& tree) {
@@ -256,6 +308,13 @@ std::string_view weight_text(Weight weight) {
 
 std::optional<ObservedObject> observed_object(const ComparedObject& object) {
   ObservedObject out;
+  if (object.kind == "BookieHealth" && api_group(object.api_version) == "pravegagen.io") {
+    out.cluster = {"BookkeeperCluster", object.namespace_, object.name};
+    out.kind = out.cluster.kind;
+    out.name = object.name;
+    observe_health(object.tree, out);
+    return out;
+  }
   const Part part = part_of(object, out.is_guess);
   if (part.name.empty()) return std::nullopt;
   out.cluster = {std::string(part.kind), object.namespace_, std::string(part.name)};
@@ -270,6 +329,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     observe_pod(tree, out);
   } else if (object.kind == "PersistentVolumeClaim") {
     out.troubles = claim_troubles(tree);
+    if (text_at(tree, "status.phase") == "Pending") out.unbound_uid = text_at(tree, "metadata.uid");
   } else if (object.kind == "Service") {
     out.troubles = service_troubles(tree);
   } else if (object.kind == "Job") {
@@ -280,6 +340,14 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     return std::nullopt;
   }
   return out;
+}
+
+void observe_event(const Value& event, ObservedObject& claim) {
+  const std::string_view reason = event.text_at("reason");
+  if (claim.unbound_uid.empty() || claim.unbound_uid != text_at(event, "involvedObject.uid")) return;
+  if (reason == "ProvisioningFailed" || reason == "FailedBinding" || reason == "VolumeMismatch") {
+    claim.troubles = {{Weight::blocks, "Unbound", std::string(event.text_at("message"))}};
+  }
 }
 
 }  // namespace pvg

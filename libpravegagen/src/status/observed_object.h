@@ -27,6 +27,8 @@ struct Trouble {
   Weight weight = Weight::waits;
   std::string reason;   // one word, as Kubernetes has it where it has one: "CrashLoopBackOff"
   std::string message;  // may be empty
+  // The situation in which --replace repairs the pod, such as "If the volume is permanently lost". It is empty if that does not help.
+  std::string_view replace_if = {};
 };
 
 struct ObservedWorkload {
@@ -49,6 +51,12 @@ struct ObservedPod {
   bool is_going = false;
 };
 
+// What the bookies report about their data. The CLI queries a bookie and passes the answer as a document of the kind BookieHealth.
+struct DataHealth {
+  std::vector<std::string> read_only_bookies;
+  std::int64_t under_replicated_ledgers = 0;
+};
+
 struct ObservedObject {
   ClusterName cluster;
   std::optional<Component> component;  // none: of the cluster as a whole
@@ -58,9 +66,14 @@ struct ObservedObject {
   std::vector<Trouble> troubles;
   std::optional<ObservedWorkload> workload;
   std::optional<ObservedPod> pod;
+  std::optional<DataHealth> data;
+  std::string unbound_uid;  // The UID of a PVC that waits for a volume.
 };
 
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.
 [[nodiscard]] std::optional<ObservedObject> observed_object(const ComparedObject& object);
+
+// Marks an unbound PVC as blocked if the Event reports that Kubernetes failed to give it a volume.
+void observe_event(const Value& event, ObservedObject& claim);
 
 }  // namespace pvg

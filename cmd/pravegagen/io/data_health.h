@@ -1,0 +1,16 @@
+// Gathers what `status` cannot learn from the workloads: the state of the bookies' data, and why a PVC is not bound.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace cli {
+
+// Receives the next bytes of a named stream of objects. Empty bytes end the stream.
+using ReadStream = std::function<void(const std::string& stream, std::string_view bytes)>;
+
+// `status` is the JSON status of the clusters. If a bookie cannot be queried, the result says why; that is not a failure of the command.
+void read_data_health(std::string_view status, const ReadStream& read);
+
+}  // namespace cli
