@@ -1,11 +1,25 @@
 # shellcheck shell=bash
-set -eu
-cookie=__COOKIE__
-id=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie")
-if [ -z "$id" ]; then
-    echo "there is no identity in $cookie" >&2
-    exit 1
-fi
-__SETTINGS__
-echo "what bookie $id keeps is copied to the others"
-/opt/bookkeeper/bin/bookkeeper shell decommissionbookie -bookieid "$id"
+# shellcheck disable=SC2154,SC2034 # bookie-ledgers.sh sets and uses the variables.
+__LEDGERS__
+for ((end = SECONDS + 120; $(wc -w <<<"$current") != __RUNNING__; )); do
+    ((SECONDS < end)) || fail "Expected __RUNNING__ running bookie(s) for $pod, but found: ${current:-none}"
+    sleep 3
+    find_bookies
+done
+kept=$current
+find_ledgers
+while [ -n "$listed" ]; do
+    if __ACCEPTED__ && [ "$ledgers" = "$endangered" ] && ((stalled >= 2)); then
+        explain_loss
+        echo "You accepted this loss. These ledgers remain under-replicated, and the old cookie is kept."
+        exit 0
+    fi
+    recover
+done
+for id in $cookies; do
+    [[ $id =~ $own && $id != "$kept" ]] || continue
+    # decommissionbookie also makes the auditor forget the bookie, but it needs a running auditor.
+    timeout 120 "$bookkeeper" shell decommissionbookie -bookieid "$id" >/dev/null 2>&1 || query recover -f -d "$id"
+    echo "Deleted the cookie of $id"
+done
+echo "No ledger lists a previous bookie of $pod"

@@ -12,6 +12,7 @@
 #include "plan/helm_release.h"
 #include "plan/live_query.h"
 #include "plan/live_state.h"
+#include "plan/replacement.h"
 #include "plan/restart.h"
 #include "plan/rollout.h"
 #include "plan/scale_advice.h"
@@ -211,6 +212,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   input.clusters = cluster_names(now.program);
   input.clusters.insert(input.clusters.end(), state.replaced_bookies.begin(), state.replaced_bookies.end());
   check_restart(input, result.diagnostics);
+  check_replaced_pods(input, result.diagnostics);
   if (!result.diagnostics.has_errors()) add_rollout(input, reports, stages);
   reports.report_unused(result.diagnostics);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);

@@ -1,191 +1,101 @@
 #include "plan/bookie_removal.h"
 
-#include <algorithm>
 #include <string>
-#include <string_view>
 #include <utility>
 
-#include "compare/object_shapes.h"
-#include "compare/own_job.h"
-#include "compare/workload_change.h"
-#include "model/scripts.h"
-#include "model/shell_template.h"
+#include "plan/guard_permits.h"
 #include "plan/kubectl.h"
-#include "resources/object_names.h"
+#include "plan/server_jobs.h"
+#include "plan/server_settings.h"
 
 namespace pvg {
 
 namespace {
 
-constexpr std::string_view kJournal = "journal";
-
-// A copy takes as long as there is data.
-constexpr std::chrono::hours kCopyTime(48);
-
-// The first directory of the journal, which has the cookie.
-std::string_view journal_path(const Value& container) {
-  const Value* mounts = container.find("volumeMounts");
-  if (mounts == nullptr || !mounts->is_list()) return {};
-  for (const Value& mount : mounts->items()) {
-    if (mount.text_at("name") == kJournal) return mount.text_at("mountPath");
+// Whether the live Job belongs to an earlier bookie with the same ordinal.
+bool is_of_earlier_bookie(const ComparedObject& job, const ServerPod& pod, const LiveState& live) {
+  const ComparedObject* old = live.find(job);
+  if (old == nullptr) return false;
+  for (const std::string& name : pod.claims()) {
+    const ComparedObject* claim = pod.live_claim(live, name);
+    if (claim != nullptr && is_created_before(*old, *claim)) return true;
   }
-  return {};
+  return false;
 }
 
-// The settings are those that the image's entry point makes of the same variables (pravega docker/bookkeeper/entrypoint.sh).
-constexpr std::string_view kSettings =
-#include "shell/bookie-shell-settings.sh.inc"
-    ;
-
-// A plan recognizes a Job of an interrupted plan by its command (LiveState::is_under_way), so a change to these scripts reruns such Jobs.
-std::string decommission_script(std::string_view journal) {
-  constexpr std::string_view kScript =
-#include "shell/bookie-decommission.sh.inc"
-      ;
-  return shell_script(
-      kScript, {{"__COOKIE__", scripts::quoted(std::string(journal) + "/current/VERSION")}, {"__SETTINGS__\n", std::string(kSettings)}});
+// If the node of a pod is gone, only a forced deletion removes the pod.
+bool may_be_stuck(const ServerPod& pod, const LiveState& live) {
+  if (pod.live_pod(live) != nullptr) return !pod.is_ready(live);
+  const ComparedObject* set = live.find(pod.set);
+  return set != nullptr && !(at(set->tree, {"status", "replicas"}) == at(set->tree, {"status", "readyReplicas"}));
 }
 
-// ListUnderReplicatedCommand names the bookie that lacks a copy in a line of its own, in other words from release to release.
-std::string copies_script() {
-  constexpr std::string_view kScript =
-#include "shell/bookie-await-replication.sh.inc"
-      ;
-  return shell_script(kScript, {{"__SETTINGS__\n", std::string(kSettings)}});
-}
-
-// What the bookie itself has and a copy of its pod without a server has not.
-void make_container(Value& container, std::string_view name, std::string script) {
-  for (const char* field : {"ports", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe", "args"}) container.erase(field);
-  container.set("name", name);
-  container.set("command", Value::list({"bash", "-c", std::move(script)}));
-}
-
-// Of the set's claims only one is left, or none.
-void keep_mounts(Value& container, const std::vector<std::string>& claims, std::string_view kept) {
-  Value* mounts = container.find("volumeMounts");
-  if (mounts == nullptr || !mounts->is_list()) return;
-  erase_if(mounts->items(), [&](const Value& mount) {
-    const std::string_view name = mount.text_at("name");
-    return name != kept && std::find(claims.begin(), claims.end(), name) != claims.end();
-  });
-}
-
-// "bk-bookie-3-decommission"; the pods of a Job have its name in a label.
-std::string job_name(const ComparedObject& set, const std::string& suffix) {
-  constexpr std::size_t kLongest = 63;
-  return set.name.substr(0, kLongest - suffix.size()) + suffix;
-}
-
-std::string claim_name(const ComparedObject& set, std::string_view claim_template, std::int64_t ordinal) {
-  return std::string(claim_template) + "-" + names::pod(set.name, static_cast<std::int32_t>(ordinal));
-}
-
-struct ShellJob {
-  std::string name;
-  std::string_view component;
-  std::string purpose;  // "decommission"
-  std::string script;
-  std::string journal;  // the claim that is mounted as the journal; empty: none
-};
-
-// How long a Job that asks or tells something is there after its end, for who waits for it. Its answer is soon of no use any more.
-constexpr std::int32_t kSecondsOfAnswer = 300;
-
-// A Job with the pod of the set, whose container runs a script in place of the server.
-ComparedObject job_of(const ComparedObject& set, Value pod, ShellJob job) {
-  const std::vector<std::string> claims = claim_templates(set);
-  for (const char* field : {"affinity", "topologySpreadConstraints", "terminationGracePeriodSeconds"}) pod.erase(field);
-  pod.set("restartPolicy", "Never");
-  const std::string_view kept = job.journal.empty() ? std::string_view() : kJournal;
-  Value container = pod.find("containers")->items().front();
-  make_container(container, job.purpose, std::move(job.script));
-  keep_mounts(container, claims, kept);
-  pod.set("containers", Value::list({std::move(container)}));
-  if (Value* init = pod.find("initContainers"); init != nullptr && init->is_list()) {
-    for (Value& one : init->items()) keep_mounts(one, claims, kept);
-  }
-  if (!job.journal.empty()) {
-    if (pod.find("volumes") == nullptr) pod.set("volumes", Value(Value::List()));
-    const Value claim = Value::map({{"claimName", job.journal}});
-    pod.find("volumes")->push_back(Value::map({{"name", kJournal}, {"persistentVolumeClaim", claim}}));
-  }
-
-  Value spec = Value::map({{"backoffLimit", std::int32_t{3}}});
-  if (job.journal.empty()) spec.set("ttlSecondsAfterFinished", kSecondsOfAnswer);
-  return own_job(set.namespace_, std::move(job.name), job.component, set.name, std::move(pod), std::move(spec));
-}
-
-const Value* pod_with_containers(const ComparedObject& set) {
-  const Value* pod = member_at(set.tree, "spec.template.spec");
-  const Value* containers = pod == nullptr ? nullptr : pod->find("containers");
-  return containers == nullptr || !containers->is_list() || containers->empty() ? nullptr : pod;
-}
-
-Stage removal_stage(const BookieRemoval& removal, std::int64_t ordinal, const ComparedObject& job) {
+Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const ComparedObject& job, const LiveState& live) {
   const ComparedObject& set = removal.set;
-  const std::string pod = names::pod(set.name, static_cast<std::int32_t>(ordinal));
+  const bool has_pod = pod.ordinal < removal.pods;
+  const ComparedObject drain = drain_job(pod);
   Stage stage;
   stage.title =
-      ordinal < removal.pods ? "Decommission bookie " + pod : "Finish decommissioning bookie " + pod + ", whose pod is already deleted";
+      has_pod ? "Decommission bookie " + pod.name() : "Finish decommissioning bookie " + pod.name() + ", whose pod is already deleted";
   stage.component = "bookie";
   stage.risk = Risk::disruptive;
-  stage.notes.push_back(
-      "BookKeeper auto-recovery must be enabled, because it copies the ledgers of this bookie to the other bookies. Those ledgers are "
-      "under-replicated until the copy is complete.");
-  if (ordinal < removal.pods) {
-    stage.actions.push_back(kubectl::all_ready(set, ordinal + 1));
-    see_copies(set, stage.actions);
-    stage.actions.push_back(kubectl::scale(set, ordinal));
+  stage.notes.emplace_back(kClosesLedgersNote);
+  if (has_pod) {
+    stage.notes.emplace_back(
+        "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before it "
+        "stops are "
+        "under-replicated until the last Job has copied them.");
+    if (removal.to > 0) {
+      stage.actions.push_back(kubectl::none_missing(set, removal.to));
+      stage.actions.back().what = "Wait for the pods that remain in " + kubectl::title_of(set) + " to be ready";
+    }
+    kubectl::run_job(drain, "makes " + pod.name() + " read-only and copies its ledgers to other bookies", kLedgerCopyTime, stage.actions);
+    guard::scale_down(set, pod.ordinal, stage.actions);
   }
-  stage.actions.push_back(kubectl::pod_gone(set, ordinal));
-  forget_copies(set, stage.actions);
-  kubectl::run_job(job, "re-replicates the ledgers of " + pod, kCopyTime, stage.actions);
+  if (may_be_stuck(pod, live)) stage.actions.push_back(kubectl::delete_pod(set, pod.ordinal, true));
+  stage.actions.push_back(kubectl::pod_gone(set, pod.ordinal));
+  stage.actions.push_back(kubectl::remove(drain));
+  const std::string purpose = "copies any remaining ledgers and deletes the cookie of " + pod.name();
+  if (live.find(job) != nullptr && (has_pod || is_of_earlier_bookie(job, pod, live))) {
+    rerun_job(job, purpose, stage.actions);
+  } else {
+    kubectl::run_job(job, purpose, kLedgerCopyTime, stage.actions);
+  }
   return stage;
 }
 
 }  // namespace
 
 std::optional<ComparedObject> decommission_job(const ComparedObject& set, std::int64_t ordinal) {
-  const Value* pod = pod_with_containers(set);
-  if (pod == nullptr) return std::nullopt;
-  const std::vector<std::string> claims = claim_templates(set);
-  const std::string_view journal = journal_path(pod->find("containers")->items().front());
-  if (journal.empty() || std::find(claims.begin(), claims.end(), kJournal) == claims.end()) return std::nullopt;
-  return job_of(set, *pod,
-                {job_name(set, "-" + std::to_string(ordinal) + "-decommission"), names::kBookieDecommissionJob, "decommission",
-                 decommission_script(journal), claim_name(set, kJournal, ordinal)});
-}
-
-std::optional<ComparedObject> copies_job(const ComparedObject& set) {
-  const Value* pod = pod_with_containers(set);
-  if (pod == nullptr) return std::nullopt;
-  return job_of(set, *pod, {job_name(set, "-copies"), names::kBookieCopiesJob, "copies", copies_script(), {}});
+  if (!is_bookies(set)) return std::nullopt;
+  return stopped_bookie_job({set, ordinal});
 }
 
 void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Stage& stage) {
-  const Value* pod = pod_with_containers(set);
-  if (pod == nullptr) return;
-  // The shell takes 0 for no number at all.
-  std::string script = "set -eu\n" + std::string(kSettings) + "/opt/bookkeeper/bin/bookkeeper shell lostbookierecoverydelay -set " +
-                       scripts::quoted(seconds == "0" ? "1" : seconds) + "\n";
-  const ComparedObject job =
-      job_of(set, *pod, {job_name(set, "-recovery-delay"), names::kBookieCopiesJob, "recovery-delay", std::move(script), {}});
-  kubectl::run_job(job, "stores the new lostBookieRecoveryDelay in ZooKeeper", std::chrono::minutes(30), stage.actions);
+  if (!is_bookies(set)) return;
+  kubectl::run_job(recovery_delay_job(set, seconds), "stores the new lostBookieRecoveryDelay in ZooKeeper", std::chrono::minutes(30),
+                   stage.actions);
 }
 
 void see_copies(const ComparedObject& set, std::vector<Action>& actions) {
-  if (const std::optional<ComparedObject> job = copies_job(set)) {
-    kubectl::run_job(*job, "waits until no ledger is under-replicated", kCopyTime, actions);
-  }
+  if (is_bookies(set)) kubectl::run_job(await_replication_job(set), "waits until no ledger is under-replicated", kLedgerCopyTime, actions);
 }
 
 void forget_copies(const ComparedObject& set, std::vector<Action>& actions) {
-  if (const std::optional<ComparedObject> job = copies_job(set)) actions.push_back(kubectl::remove(*job));
+  if (is_bookies(set)) actions.push_back(kubectl::remove(await_replication_job(set)));
 }
 
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages) {
   const ComparedObject& set = removal.set;
+  if (!is_bookies(set)) {
+    stages.blockers.push_back({Risk::forbidden,
+                               Code::fewer_bookies,
+                               kubectl::title_of(set),
+                               {},
+                               "cannot decommission these bookies, because their pods have no container named \"bookie\"",
+                               "restore the name of the container, or decommission the bookies manually"});
+    return;
+  }
   Stage last;
   last.title = "Delete the PVCs of the bookies decommissioned from " + set.name;
   last.component = "bookie";
@@ -195,31 +105,19 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
       "volumes.");
   see_copies(set, last.actions);
   for (std::int64_t ordinal = removal.from - 1; ordinal >= removal.to; --ordinal) {
-    const std::optional<ComparedObject> job = decommission_job(set, ordinal);
-    if (!job) {
-      stages.blockers.push_back(
-          {Risk::forbidden,
-           Code::fewer_bookies,
-           kubectl::title_of(set),
-           {},
-           "cannot decommission these bookies: their journal is not on a PVC, so their bookie IDs are lost when the pods are deleted",
-           "decommission the bookies manually, using the IDs that `bookkeeper shell listbookies` prints"});
-      return;
+    const ServerPod pod{set, ordinal};
+    const ComparedObject job = stopped_bookie_job(pod);
+    const std::vector<std::string> claims = pod.claims();
+    if (ordinal < removal.pods || !live.is_complete(job) || is_of_earlier_bookie(job, pod, live)) {
+      stages.stages.push_back(removal_stage(removal, pod, job, live));
+      // --from can skip that stage, and the auditor does not mark ledgers as under-replicated during lostBookieRecoveryDelay.
+      if (!claims.empty()) last.actions.insert(last.actions.begin(), kubectl::was_complete(job, claims.front()));
     }
-    // Who has no claim for its journal any more has been through it, so that one goes first, and the Job tells it until then.
-    const bool has_left = ordinal >= removal.pods && (!live.has_claim(set, kJournal, ordinal) || live.is_complete(*job));
-    if (!has_left) {
-      stages.stages.push_back(removal_stage(removal, ordinal, *job));
-      // That stage can be passed over by --from, and no ledger is said to lack a copy as long as its bookie is waited for.
-      last.actions.insert(last.actions.begin(), kubectl::was_complete(*job, claim_name(set, kJournal, ordinal)));
-    }
-    last.actions.push_back(kubectl::remove_pods(*job));
-    std::vector<std::string> claims = claim_templates(set);
-    std::stable_partition(claims.begin(), claims.end(), [](const std::string& claim) { return claim == kJournal; });
-    for (const std::string& claim : claims) {
-      last.actions.push_back(kubectl::remove_claim(set.namespace_, claim_name(set, claim, ordinal)));
-      if (claim == kJournal) last.actions.push_back(kubectl::remove(*job));
-    }
+    // A resumed plan finds this bookie by its PVCs, so the Job is deleted while one of them still exists.
+    std::vector<Action> deletions;
+    for (const std::string& claim : claims) deletions.push_back(kubectl::remove_claim(set.namespace_, claim));
+    deletions.insert(deletions.end() - (claims.empty() ? 0 : 1), kubectl::remove(job));
+    last.actions.insert(last.actions.end(), deletions.begin(), deletions.end());
   }
   if (removal.settled) last.actions.push_back(*removal.settled);
   forget_copies(set, last.actions);

@@ -1,5 +1,5 @@
-// How bookies leave a cluster: one at a time, what they keep copied to the others first. Which of them go is rollout.h's. With it the
-// Jobs that ask BookKeeper's shell for something.
+// Decommissions bookies one at a time. Each bookie keeps running until the others have copies of its ledgers. rollout.h decides which
+// bookies are removed.
 #pragma once
 
 #include <cstdint>
@@ -14,30 +14,25 @@
 namespace pvg {
 
 struct BookieRemoval {
-  ComparedObject set;             // as it is before the first one goes
-  std::int64_t from = 0;          // how many have claims: some may have no pod any more, from an earlier time that was cut off
-  std::int64_t to = 0;            // how many stay
-  std::int64_t pods = 0;          // how many run
-  std::optional<Action> settled;  // what is done with the set in the end
+  ComparedObject set;             // The StatefulSet before the first bookie is removed.
+  std::int64_t from = 0;          // The number of bookies that have PVCs. After an interrupted plan, some of them have no pod.
+  std::int64_t to = 0;            // The number of bookies that remain.
+  std::int64_t pods = 0;          // The current value of spec.replicas.
+  std::optional<Action> settled;  // The final update of the StatefulSet.
 };
 
-// A Job with the pod of the set, for the bookie that had this ordinal: reads the bookie's identity from the journal that is left, and
-// has the others copy what it kept. It ends when nothing is on it any more. nullopt when its journal is on no claim.
+// The Job that runs after the bookie has stopped. It exists until the PVCs are deleted. Returns nullopt if the pods run no bookie.
 [[nodiscard]] std::optional<ComparedObject> decommission_job(const ComparedObject& set, std::int64_t ordinal);
 
-// A Job with the pod of the set that ends when no ledger lacks a copy. nullopt for a set without containers.
-[[nodiscard]] std::optional<ComparedObject> copies_job(const ComparedObject& set);
-
-// A Job with the pod of the set has the auditor wait that long before the ledgers of a lost bookie are copied. It keeps the number in
-// ZooKeeper, where the option `lostBookieRecoveryDelay` gets only when there is none (Auditor.initialize).
+// Stores lostBookieRecoveryDelay in ZooKeeper. The auditor uses the option only if ZooKeeper has no value (Auditor.initialize).
 void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Stage& stage);
 
-// Waits until no ledger lacks a copy.
+// Waits until no ledger is under-replicated.
 void see_copies(const ComparedObject& set, std::vector<Action>& actions);
-// Comes after what needed the copies: who is stopped in between finds the answer.
+// Deletes the Job of see_copies. This comes after the step that needed the result, so that a resumed plan still finds the result.
 void forget_copies(const ComparedObject& set, std::vector<Action>& actions);
 
-// A stage for each bookie, the last first; then the claims.
+// Adds one stage for each bookie, highest ordinal first, and then one stage that deletes the PVCs.
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages);
 
 }  // namespace pvg

@@ -1,0 +1,222 @@
+#include "plan/replacement.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "compare/workload_change.h"
+#include "plan/kubectl.h"
+#include "plan/server_jobs.h"
+#include "plan/server_settings.h"
+#include "program/metadata.h"
+#include "resources/object_names.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+// The pods of the running StatefulSets that the input also renders. ZooKeeper comes first, and each StatefulSet is in ordinal order.
+std::vector<ServerPod> replaceable_pods(const RolloutInput& input) {
+  std::vector<ServerPod> out;
+  if (input.replace.empty()) return out;
+  const ObjectIndex before(input.before);
+  for (const ComparedObject& wanted : input.after) {
+    const Component component = wanted.node->component;
+    if (wanted.kind != "StatefulSet" || (component != Component::zookeeper && component != Component::bookie)) continue;
+    const ComparedObject* set = before.find(wanted);
+    if (set == nullptr || server_container(*set) == nullptr) continue;
+    for (std::int64_t i = 0; i < replicas_of(*set).value_or(1); ++i) out.push_back({*set, i});
+  }
+  return out;
+}
+
+// The flag also accepts the names that kubectl and `status` print.
+bool names_pod(const std::string& value, const ServerPod& pod) {
+  const std::string name = pod.name();
+  return value == name || value == "pod/" + name || value == "Pod/" + name;
+}
+
+class Replacement {
+ public:
+  Replacement(const ServerPod& pod, const RolloutInput& input, const LiveState& live)
+      : pod_(pod), input_(input), live_(live), name_(pod.name()), is_bookie_(is_bookies(pod.set)) {
+    loss_ = {Risk::data_loss, Code{1915}, "Pod/" + name_, {}, "entries that have no surviving replica are lost", {}};
+    accepts_loss_ = is_bookie_ && std::count(input.accepted.begin(), input.accepted.end(), loss_.name()) > 0;
+  }
+
+  // A ready pod keeps its volumes. This makes it safe to run the same command again.
+  void add_new_volumes(Stages& stages) const {
+    // Only the Job can find a loss. This blocker exists so that the plan records the acknowledgment.
+    if (accepts_loss_) stages.blockers.push_back(loss_);
+    const bool is_ready = pod_.is_ready(live_);
+    if (is_ready && !has_lost_claim()) {
+      stages.notes.push_back("Pod/" + name_ + " is ready, so --replace keeps its PVCs.");
+      return;
+    }
+    if (add_blocker(stages)) return;
+    const ComparedObject check = replacement_check_job(pod_, is_ready, accepts_loss_);
+    Stage stage;
+    stage.component = component_text(is_bookie_ ? Component::bookie : Component::zookeeper);
+    const std::string subject = (is_bookie_ ? "bookie " : "ZooKeeper member ") + name_;
+    if (has_new_claims(check)) {
+      stage.title = "Finish starting " + subject + " with its new PVCs";
+    } else {
+      stage.title = "Replace the PVCs of " + subject;
+      stage.risk = Risk::irreversible;
+      stage.notes.emplace_back(is_bookie_ ? "The bookie starts with empty volumes and a new bookie ID."
+                                          : "The member starts with an empty volume and copies the data from the leader.");
+      admit_jobs(stage);
+      const std::string_view purpose = !is_bookie_     ? "stops the plan unless the other members have a quorum"
+                                       : accepts_loss_ ? "lists the ledgers that lose entries"
+                                                       : "stops the plan if an entry has no surviving replica";
+      rerun_job(check, purpose, stage.actions);
+      // Kubernetes keeps a PVC until its pod is gone, and the StatefulSet does not create a pod while one of its PVCs is being deleted.
+      for (const std::string& claim : pod_.claims()) {
+        stage.actions.push_back(kubectl::request_claim_removal(pod_.set.namespace_, claim));
+        if (is_ready) expect_claim(claim, stages);
+      }
+      stage.actions.push_back(kubectl::delete_pod(pod_.set, pod_.ordinal, !is_ready));
+    }
+    stage.actions.push_back(kubectl::pod_ready(pod_.set, pod_.ordinal));
+    stage.actions.push_back(kubectl::remove(check));
+    stages.stages.push_back(std::move(stage));
+  }
+
+  void add_recovery(Stages& stages) const {
+    if (!is_bookie_) return;
+    Stage stage;
+    stage.title = "Recover the ledgers of the previous bookie IDs of " + name_;
+    stage.component = component_text(Component::bookie);
+    stage.risk = Risk::disruptive;
+    stage.notes.emplace_back(kClosesLedgersNote);
+    if (pod_.is_ready(live_) && !has_lost_claim()) admit_jobs(stage);
+    const ComparedObject job = recover_job(pod_, accepts_loss_);
+    kubectl::run_job(job, "re-replicates the ledgers and deletes the old cookies", kLedgerCopyTime, stage.actions);
+    // The log lists the lost ledgers, so that Job is left to expire.
+    if (!accepts_loss_) stage.actions.push_back(kubectl::remove(job));
+    stages.stages.push_back(std::move(stage));
+  }
+
+ private:
+  [[nodiscard]] static bool is_lost(const ComparedObject& claim) {
+    return !metadata_text(claim.tree, "deletionTimestamp").empty() || at(claim.tree, "status").text_at("phase") == "Lost";
+  }
+
+  [[nodiscard]] bool has_lost_claim() const {
+    for (const std::string& name : pod_.claims()) {
+      const ComparedObject* claim = pod_.live_claim(live_, name);
+      if (claim != nullptr && is_lost(*claim)) return true;
+    }
+    return false;
+  }
+
+  // Whether an interrupted plan has already replaced every PVC. The new server may be starting, so its volumes must stay.
+  [[nodiscard]] bool has_new_claims(const ComparedObject& check) const {
+    const ComparedObject* job = live_.find(check);
+    if (job == nullptr || !has_true_condition(*job, "Complete")) return false;
+    for (const std::string& name : pod_.claims()) {
+      const ComparedObject* claim = pod_.live_claim(live_, name);
+      if (claim == nullptr || is_lost(*claim) || !is_created_before(*job, *claim)) return false;
+    }
+    return true;
+  }
+
+  bool add_blocker(Stages& stages) const {
+    const auto block = [&](std::string message, std::string hint) {
+      stages.blockers.push_back({Risk::forbidden, Code{1915}, loss_.object, {}, std::move(message), std::move(hint)});
+      return true;
+    };
+    const std::vector<std::string> claims = pod_.claims();
+    if (claims.empty() || (is_bookie_ && claims.front() != "journal-" + name_)) {
+      return block(concat({"the ", is_bookie_ ? "journal" : "data", " of this pod is not on a PVC, so a plan cannot give it new volumes"}),
+                   is_bookie_ ? "empty its directories and delete the pod; when the pod is ready, run this command again"
+                              : "delete the pod while the other members are ready");
+    }
+    if (is_bookie_) return false;
+    const std::int64_t members = replicas_of(pod_.set).value_or(1);
+    std::int64_t others = 0;
+    for (std::int64_t i = 0; i < members; ++i) {
+      const ServerPod other{pod_.set, i};
+      if (i != pod_.ordinal && (other.live_pod(live_) == nullptr || other.is_ready(live_))) ++others;
+    }
+    return others * 2 <= members &&
+           block(concat({"without this pod, at most ", std::to_string(others), " of ", std::to_string(members),
+                         " ZooKeeper members are ready, which is not a quorum, so its volume can have the only copy of recent changes"}),
+                 members < 3 ? "restore the volume from a backup; an ensemble needs three members to replace one"
+                             : "bring the other members back first, or restore ZooKeeper from a backup");
+  }
+
+  // The NetworkPolicies of an earlier release do not admit the Jobs.
+  void admit_jobs(Stage& stage) const {
+    const ObjectIndex before(input_.before);
+    const Document* origin = ObjectIndex(input_.after).find(pod_.set)->node->origin;
+    for (const ComparedObject& policy : input_.after) {
+      const ComparedObject* old = policy.kind == "NetworkPolicy" && policy.node->origin == origin ? before.find(policy) : nullptr;
+      if (old != nullptr && !(at(old->tree, {"spec", "ingress"}) == at(policy.tree, {"spec", "ingress"}))) {
+        stage.actions.push_back(kubectl::change(policy, policy.tree));
+      }
+    }
+  }
+
+  // The check accepts a running server here, so only the UID prevents a second run of a script from deleting the new PVC.
+  void expect_claim(const std::string& name, Stages& stages) const {
+    const ComparedObject* claim = pod_.live_claim(live_, name);
+    if (claim == nullptr) return;
+    stages.expected.push_back(
+        {kubectl::title_of(*claim),
+         kubectl::command(claim->namespace_, {"get", kubectl::name_of(*claim), "--ignore-not-found", "-o", "jsonpath={.metadata.uid}"}),
+         {"", std::string(live_.uid_of(*claim))},
+         true});
+  }
+
+  const ServerPod& pod_;
+  const RolloutInput& input_;
+  const LiveState& live_;
+  std::string name_;
+  bool is_bookie_;
+  Blocker loss_;
+  bool accepts_loss_ = false;
+};
+
+}  // namespace
+
+void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
+  const std::vector<ServerPod> pods = replaceable_pods(input);
+  std::vector<std::string> ranges;
+  for (const ServerPod& pod : pods) {
+    if (pod.ordinal == 0) ranges.emplace_back();
+    ranges.back() = pod.set.name + "-0" + (pod.ordinal == 0 ? "" : " to " + pod.name());
+  }
+  for (const std::string& value : input.replace) {
+    const auto count = std::count_if(pods.begin(), pods.end(), [&](const ServerPod& pod) { return names_pod(value, pod); });
+    if (count == 1) continue;
+    Diagnostic problem;
+    problem.code = Code::unknown_question;
+    if (count > 1) {
+      problem.message = "--replace=" + value + " matches pods in several namespaces";
+      problem.hint = "pass only the custom resources of one namespace";
+    } else if (pods.empty()) {
+      problem.message = "--replace=" + value + " requires a running cluster, but the current state has no bookies or ZooKeeper members";
+      problem.hint = "check the namespace, and pass --from-cluster or --live to `plan`";
+    } else {
+      problem.message = "--replace=" + value + " is not a bookie or ZooKeeper pod of the clusters in the input";
+      problem.hint = "specify one of these pods: " + join(ranges, ", ");
+    }
+    diagnostics.add(std::move(problem));
+  }
+}
+
+void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {
+  const std::vector<ServerPod> pods = replaceable_pods(input);
+  // All new bookies start before any ledger is recovered, because the copies may need each of them.
+  for (const auto add : {&Replacement::add_new_volumes, &Replacement::add_recovery}) {
+    for (const ServerPod& pod : pods) {
+      const auto is_named = [&](const std::string& value) { return names_pod(value, pod); };
+      if (std::any_of(input.replace.begin(), input.replace.end(), is_named)) (Replacement(pod, input, live).*add)(stages);
+    }
+  }
+}
+
+}  // namespace pvg

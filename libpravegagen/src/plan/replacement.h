@@ -1,0 +1,17 @@
+// Plans --replace: gives a bookie or a ZooKeeper member new, empty volumes, and restores its data from the other servers.
+#pragma once
+
+#include "plan/live_state.h"
+#include "plan/rollout.h"
+#include "plan/stages.h"
+#include "text/diagnostic.h"
+
+namespace pvg {
+
+// Reports each value of --replace that does not name exactly one bookie or ZooKeeper pod.
+void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics);
+
+// These stages must come first, because all other stages wait for ready pods.
+void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages);
+
+}  // namespace pvg

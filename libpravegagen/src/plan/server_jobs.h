@@ -1,0 +1,59 @@
+// The Jobs with which a plan queries and repairs bookies and ZooKeeper members. Each one runs a script in a copy of the server's pod, so
+// it has the same image, settings and certificates. No Job mounts a PVC of the server, because that volume or its node may be gone.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "compare/object_difference.h"
+#include "plan/live_state.h"
+#include "plan/stages.h"
+
+namespace pvg {
+
+// The time limit of a Job that copies ledgers.
+inline constexpr std::chrono::hours kLedgerCopyTime(48);
+
+inline constexpr std::string_view kClosesLedgersNote =
+    "Copying closes any open ledger that still uses the bookie. Its segment container then restarts, which pauses its clients briefly.";
+
+// One pod of a StatefulSet.
+struct ServerPod {
+  const ComparedObject& set;
+  std::int64_t ordinal;
+
+  [[nodiscard]] std::string name() const;
+  // The names of its PVCs. The journal comes first, because it contains the bookie ID.
+  [[nodiscard]] std::vector<std::string> claims() const;
+  // Its Pod or one of its PVCs in the live state, or nullptr.
+  [[nodiscard]] const ComparedObject* live_pod(const LiveState& live) const;
+  [[nodiscard]] const ComparedObject* live_claim(const LiveState& live, const std::string& claim) const;
+  // Whether the pod is known to be ready. Without Pod objects, the counts of the StatefulSet decide.
+  [[nodiscard]] bool is_ready(const LiveState& live) const;
+};
+
+// Whether the live object has a condition of this type with the status "True".
+[[nodiscard]] bool has_true_condition(const ComparedObject& object, std::string_view type);
+// Whether the first live object was created before the second one.
+[[nodiscard]] bool is_created_before(const ComparedObject& one, const ComparedObject& other);
+
+// Waits until no ledger is under-replicated.
+[[nodiscard]] ComparedObject await_replication_job(const ComparedObject& set);
+// Stores lostBookieRecoveryDelay in ZooKeeper.
+[[nodiscard]] ComparedObject recovery_delay_job(const ComparedObject& set, std::string_view seconds);
+// Makes the bookie read-only if it is running, and copies its ledgers to other bookies.
+[[nodiscard]] ComparedObject drain_job(const ServerPod& pod);
+// Copies the remaining ledgers of a bookie that has stopped, and deletes its cookie.
+[[nodiscard]] ComparedObject stopped_bookie_job(const ServerPod& pod);
+// Does the same for the previous IDs of a pod that runs under a new ID.
+[[nodiscard]] ComparedObject recover_job(const ServerPod& pod, bool accepts_loss);
+// Fails unless the other bookies or members have all data of this pod. It also fails if the server is running, unless may_run is set.
+[[nodiscard]] ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool accepts_loss);
+
+// Like kubectl::run_job, but a resumed plan never reuses the result of a previous run.
+void rerun_job(const ComparedObject& job, std::string_view purpose, std::vector<Action>& actions);
+
+}  // namespace pvg
