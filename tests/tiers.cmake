@@ -88,6 +88,7 @@ tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations libr
 tier_test(e2e emulated-kubelet COMMAND ${python} tests/e2e/real-pravega/test_suite.py)
 
 set(real_pravega ${python} tests/e2e/real-pravega/run.py --pravegagen ${tool})
+tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)

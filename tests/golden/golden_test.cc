@@ -102,6 +102,22 @@ TEST_P(Golden, IsTheSameAgain) {
             diagnostics_text(GetParam(), result_.diagnostics, GetParam().sources));
 }
 
+// A user must be able to plan the way out of a state that today's rules reject.
+TEST_P(Golden, IsNotValidatedAsThePreviousInput) {
+  if (!renders() || !result_.diagnostics.has_errors()) return;
+  std::vector<Source> sources = {{"new", "{apiVersion: zookeeper.pravega.io/v1beta1, kind: ZookeeperCluster, metadata: {name: other}}"}};
+  sources.insert(sources.end(), GetParam().sources.begin(), GetParam().sources.end());
+  CompileOptions options;
+  options.old_mode = GetParam().options.mode;
+  std::size_t blockers = 0;
+  const CompileResult plan = plan_change(sources, 1, OldState::resources, options, OutputFormat::json, blockers);
+  for (const Diagnostic& problem : plan.diagnostics.all()) {
+    const bool is_unreadable =
+        problem.code < Code::memory_sizes || problem.code == Code::duplicate_in_outcome || problem.code == Code::bad_overlay;
+    EXPECT_TRUE(problem.severity == Severity::warning || is_unreadable) << problem.message;
+  }
+}
+
 // One with another lower case of I, one with a decimal comma. The build makes them, so they are always there.
 TEST_P(Golden, IsTheSameInOtherLocales) {
   for (const char* name : {"tr_TR.UTF-8", "de_DE.UTF-8"}) {

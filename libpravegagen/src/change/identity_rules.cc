@@ -1,6 +1,7 @@
 // The rules for custom resources that are renamed, moved to another namespace or removed.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "change/comparison.h"
@@ -16,18 +17,24 @@ namespace {
 class RemovedClusters {
  public:
   explicit RemovedClusters(const Comparison& comparison) : comparison_(comparison) {
+    std::set<std::pair<std::string, std::string>> added;  // By kind and name.
+    std::set<std::string> namespaces;
     for (const auto& [name, cluster] : comparison.clusters) {
       if (cluster.after.empty()) {
         all_.emplace(name, cluster.before.front());
         continue;
       }
+      if (cluster.before.empty()) added.emplace(name.kind, name.name);
+      namespaces.insert(name.namespace_);
       for (const ComparedObject* workload : cluster.before) remember(comparison.old_server(*workload).config);
       for (const ComparedObject* workload : cluster.after) remember(comparison.new_server(*workload).config);
     }
     for (const ComparedObject& object : comparison.input.before.context) {
       if (!is_workload(object) || effective::server_container(object.tree) == nullptr) continue;
       const ClusterName name = cluster_of(object);
-      if (!name.name.empty() && !comparison.clusters.contains(name) && serves_input(object)) all_.emplace(name, &object);
+      if (name.name.empty() || comparison.clusters.contains(name)) continue;
+      const bool is_left_behind = added.contains({name.kind, name.name}) && namespaces.contains(name.namespace_);
+      if (is_left_behind || serves_input(object)) all_.emplace(name, &object);
     }
   }
 

@@ -83,6 +83,13 @@ void check_claim_templates(const ObjectDifference& difference, const ComparedObj
   }
 }
 
+// Returns "NAMESPACE/NAME" of a PersistentVolumeClaim, or of the one that a PersistentVolume is reserved for.
+std::string claim_of(const ComparedObject& storage) {
+  const Value& reserved = at(storage.tree, {"spec", "claimRef"});
+  return reserved.is_null() ? storage.namespace_ + "/" + storage.name
+                            : concat({reserved.text_at("namespace"), "/", reserved.text_at("name")});
+}
+
 void check_removed_object(const ComparedObject& object, const std::set<std::string>& mounted_claims, Comparison& comparison) {
   const bool is_storage = is_data(object);
   if (!is_storage && claim_templates(object).empty()) return;
@@ -96,9 +103,9 @@ void check_removed_object(const ComparedObject& object, const std::set<std::stri
   if (!is_storage && is_of_bookies(object)) {
     finding.verdict = Verdict::needs_plan;
     finding.hint = "run `pravegagen plan`, which decommissions its bookies one at a time";
-  } else if (object.kind == "PersistentVolumeClaim" && mounted_claims.contains(object.namespace_ + "/" + object.name)) {
+  } else if (is_storage && mounted_claims.contains(claim_of(object))) {
     finding.verdict = Verdict::needs_plan;
-    finding.hint = "the pods still mount this PersistentVolumeClaim, so exclude it from pruning; `pravegagen plan` keeps it";
+    finding.hint = "the pods still use this object, so exclude it from pruning; `pravegagen plan` keeps it";
   }
   comparison.report_object(object, std::move(finding));
 }

@@ -114,7 +114,7 @@ void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison&
   const bool loses_entries = scaled_away >= quorum;
   const std::string effect = loses_entries ? concat({"; only ", std::to_string(quorum), quorum == 1 ? " bookie is" : " bookies are",
                                                      " guaranteed to store each entry (the ack quorum), so entries can be lost"})
-                                           : ", so their ledgers become under-replicated";
+                                           : ", so ledgers become under-replicated";
   comparison.report_cluster(
       *cluster.after.front(),
       {loses_entries ? Verdict::needs_plan : Verdict::prefers_plan,

@@ -38,7 +38,7 @@ void check_directories(const Server& before, const Server& after, Comparison& co
                              : "keep the directory on its current volume";
       if (after.config.component == Component::bookie) hint += concat({"; or ", kNewBookies});
       comparison.report_cluster(after.workload, {Verdict::data_loss, Code::moved_storage, "directories",
-                                                 concat({"the directory ", old.path, " moves from ", volume_place(volume), " to ",
+                                                 concat({"the storage behind ", old.path, " changes from ", volume_place(volume), " to ",
                                                          volume_place(now.volume), ", so the server would not find its existing data"}),
                                                  std::move(hint)});
     }

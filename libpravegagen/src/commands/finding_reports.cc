@@ -126,7 +126,7 @@ std::vector<Diagnostic> FindingReports::locate(const std::vector<change::Finding
     const bool is_set = finding.resource != nullptr && !finding.field.empty() &&
                         (before.program.has_resources() || pvg::locate(finding.resource->root, finding.field).whole);
     out.push_back(finding_at(finding, finding.resource, is_set ? finding.field : FieldPath{"metadata", "name"}));
-    if (!is_set) out.back().path = {};
+    if (!is_set && !before.program.has_resources()) out.back().path = {};
   }
   if (findings.empty() || !before.program.has_resources()) return out;
   const std::vector<DocumentPair> pairs = pairs_of(before.program, now_.program);

@@ -15,7 +15,7 @@ import tempfile
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
-from changes import PV, STACKS, all_changes, changed, known_changes, spec
+from changes import BK, PV, STACKS, ZK, all_changes, changed, known_changes, spec
 
 BLOCKING = {"dataLoss", "forbidden"}
 
@@ -38,6 +38,13 @@ def as_live(objects):
                 "name": f"{template['metadata']['name']}-{item['metadata']['name']}-{ordinal}", "namespace": item["metadata"]["namespace"]}}
                 for template in item["spec"].get("volumeClaimTemplates", []) for ordinal in range(count)]
     return {"apiVersion": "v1", "kind": "List", "items": objects + claims}
+
+
+def renames_unused_ensemble(before, after):
+    """In a live state, a ZooKeeper ensemble that none of the input's servers use looks like one that another input manages."""
+    name = before[ZK]["metadata"]["name"]
+    is_used = any(before[kind]["spec"].get("zookeeperUri", name).startswith(name) for kind in (BK, PV))
+    return name != after[ZK]["metadata"]["name"] and not is_used
 
 
 class Judge:
@@ -84,6 +91,8 @@ class Judge:
         before, after = STACKS[name], changed(STACKS[name], *changes)
         if is_backward:
             before, after = after, before
+        if renames_unused_ensemble(before, after):
+            return None
         old, new = self.render(before), self.render(after)
         if old is None or new is None or old == new:
             return ([], [f"{name}: {changes} is rejected or has no effect"]) if known else None
