@@ -83,14 +83,11 @@ void check_claim_templates(const ObjectDifference& difference, const ComparedObj
   }
 }
 
-// Returns "NAMESPACE/NAME" of a PersistentVolumeClaim, or of the one that a PersistentVolume is reserved for.
-std::string claim_of(const ComparedObject& storage) {
-  const Value& reserved = at(storage.tree, {"spec", "claimRef"});
-  return reserved.is_null() ? storage.namespace_ + "/" + storage.name
-                            : concat({reserved.text_at("namespace"), "/", reserved.text_at("name")});
+std::string storage_key(std::string_view kind, std::string_view namespace_, std::string_view name) {
+  return concat({kind, "/", kind == "PersistentVolume" ? std::string_view() : namespace_, "/", name});
 }
 
-void check_removed_object(const ComparedObject& object, const std::set<std::string>& mounted_claims, Comparison& comparison) {
+void check_removed_object(const ComparedObject& object, const std::set<std::string>& used_storage, Comparison& comparison) {
   const bool is_storage = is_data(object);
   if (!is_storage && claim_templates(object).empty()) return;
   // A custom resource that is removed as a whole has its own finding.
@@ -103,7 +100,7 @@ void check_removed_object(const ComparedObject& object, const std::set<std::stri
   if (!is_storage && is_of_bookies(object)) {
     finding.verdict = Verdict::needs_plan;
     finding.hint = "run `pravegagen plan`, which decommissions its bookies one at a time";
-  } else if (is_storage && mounted_claims.contains(claim_of(object))) {
+  } else if (is_storage && used_storage.contains(storage_key(object.kind, object.namespace_, object.name))) {
     finding.verdict = Verdict::needs_plan;
     finding.hint = "the pods still use this object, so exclude it from pruning; `pravegagen plan` keeps it";
   }
@@ -113,15 +110,19 @@ void check_removed_object(const ComparedObject& object, const std::set<std::stri
 }  // namespace
 
 void check_objects(Comparison& comparison) {
-  std::set<std::string> mounted_claims;
+  std::set<std::string> used_storage;
   for (const ComparedObject& workload : comparison.input.after.objects) {
     for (const Value& volume : items(at(workload.tree, {"spec", "template", "spec", "volumes"}))) {
       const std::string_view claim = at(volume, "persistentVolumeClaim").text_at("claimName");
-      if (!claim.empty()) mounted_claims.insert(concat({workload.namespace_, "/", claim}));
+      if (claim.empty()) continue;
+      used_storage.insert(storage_key("PersistentVolumeClaim", workload.namespace_, claim));
+      const ComparedObject* old =
+          comparison.before.find({"v1", "PersistentVolumeClaim", workload.namespace_, std::string(claim), nullptr, {}});
+      if (old != nullptr) used_storage.insert(storage_key("PersistentVolume", "", at(old->tree, "spec").text_at("volumeName")));
     }
   }
   for (const ObjectDifference& difference : comparison.input.differences) {
-    if (difference.kind == ChangeKind::removed) check_removed_object(difference.object, mounted_claims, comparison);
+    if (difference.kind == ChangeKind::removed) check_removed_object(difference.object, used_storage, comparison);
     if (difference.kind != ChangeKind::changed) continue;
     const ComparedObject& object = *comparison.after.find(difference.object);
     for (const FieldChange& field : difference.fields) {

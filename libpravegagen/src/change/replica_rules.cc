@@ -87,7 +87,7 @@ void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& re
                             {Verdict::data_loss,
                              Code::fewer_bookies,
                              "autoRecovery",
-                             "auto-recovery is disabled, so the ledgers of a removed bookie would not be re-replicated",
+                             "auto-recovery is disabled, so nothing would restore the replicas of a bookie that fails during its removal",
                              "set spec.autoRecovery of the BookkeeperCluster to true, and apply that change before you remove bookies",
                              {},
                              {},

@@ -22,6 +22,7 @@
 #include "plan/kubectl.h"
 #include "plan/live_state.h"
 #include "plan/references.h"
+#include "plan/replacement.h"
 #include "plan/restart.h"
 #include "plan/server_settings.h"
 #include "plan/workload_steps.h"
@@ -57,6 +58,7 @@ class RolloutPlanner {
 
   // A server changes before its clients. If it stops offering something that they use, it changes after them, in reverse order.
   Stages plan() {
+    add_replacements(input_, state_.live, state_.out);
     sort_out();
     check_gone();
     find_peers();
