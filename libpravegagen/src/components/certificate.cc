@@ -3,7 +3,8 @@
 
 namespace pvg {
 
-// The key is PKCS8, the only form that the servers' gRPC reads; the key store is for their REST interface.
+// The key is PKCS8, the only form that the servers' gRPC reads; the key store is for their REST interface. Java rejects a
+// self-signed certificate without a subject, so the common name is the first DNS name, which is a Service name and therefore short enough.
 void add_certificate(const WorkloadModel& workload, Component component, Graph& graph) {
   if (!workload.certificate) return;
   const CertificateModel& model = *workload.certificate;
@@ -18,8 +19,9 @@ void add_certificate(const WorkloadModel& workload, Component component, Graph& 
   certificate.kind = "Certificate";
   certificate.metadata = build::metadata(model.secret, workload, workload.labels.object);
   certificate.spec =
-      Value::map({{"dnsNames", Value(std::move(names))},
-                  {"issuerRef", Value::map({{"group", "cert-manager.io"}, {"kind", model.issuer_kind}, {"name", model.issuer}})},
+      Value::map({{"commonName", model.dns_names.front()},
+                  {"dnsNames", Value(std::move(names))},
+                  {"issuerRef", Value::map({{"group", model.issuer_group}, {"kind", model.issuer_kind}, {"name", model.issuer}})},
                   {"keystores", Value::map({{"jks", Value::map({{"create", true}, {"passwordSecretRef", password}})}})},
                   {"privateKey",
                    Value::map({{"algorithm", "RSA"}, {"encoding", "PKCS8"}, {"rotationPolicy", "Always"}, {"size", std::int32_t{2048}}})},

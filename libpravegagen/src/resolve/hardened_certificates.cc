@@ -1,20 +1,30 @@
 // What cert-manager is asked for: one certificate for each server that the resource names a Secret for, with every name under
 // which clients find it.
+#include <algorithm>
+
+#include "resolve/certificate_restart.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg::hardened {
 
 namespace {
 
-// The name for ExternalDNS, without the dot at its end.
-void add_external(const PravegaResource& resource, const std::string& service, std::vector<std::string>& names) {
-  const std::string& domain = value_or_empty(value_or_empty(resource.spec.external_access).domain_name);
-  if (domain.empty()) return;
-  std::string name = names::external_dns(service, domain);
-  if (name.ends_with('.')) name.pop_back();
-  names.push_back(std::move(name));
+// Adds the names that ExternalDNS creates for the Service. Its annotation is a comma-separated list, and a name can end with a dot.
+void add_external(const ExternalServiceModel& service, std::vector<std::string>& names) {
+  for (std::string_view name : split(names::external_name(service.annotations), ',')) {
+    name = trim(name);
+    if (name.ends_with('.')) name.remove_suffix(1);
+    if (!name.empty() && std::find(names.begin(), names.end(), name) == names.end()) names.emplace_back(name);
+  }
+}
+
+void restart_controllers_on_renewal(const PravegaResource& resource, ControllerModel& model) {
+  model.peer_service = names::controller(resource.name) + "-headless";
+  kube::Command& probe = model.workload.readiness.command;
+  probe = kube::shell(controller_certificate_restart(model.peer_service, model.rest_port) + probe[probe.size() - 1]);
 }
 
 }  // namespace
@@ -33,6 +43,7 @@ CertificateModel certificate_for(const Platform& platform, const std::string& se
   model.secret = secret;
   model.issuer = platform.issuer;
   model.issuer_kind = platform.issuer_kind;
+  model.issuer_group = platform.issuer_group;
   model.password_secret = platform.key_store_secret;
   model.password_key = platform.key_store_key;
   return model;
@@ -40,11 +51,13 @@ CertificateModel certificate_for(const Platform& platform, const std::string& se
 
 void resolve_certificate(const PravegaResource& resource, const Platform& platform, ControllerModel& model) {
   const std::string& secret = value_or_empty(value_or_empty(value_or_empty(resource.spec.tls).static_tls).controller_secret);
-  if (platform.issuer.empty() || secret.empty()) return;
+  if (secret.empty()) return;
+  restart_controllers_on_renewal(resource, model);
+  if (platform.issuer.empty()) return;
   CertificateModel made = certificate_for(platform, secret);
   add_service_names(model.service_name, resource.namespace_, platform, made.dns_names);
   made.dns_names.emplace_back("localhost");  // under which a controller comes to itself, to write watermarks
-  if (model.external_service) add_external(resource, model.external_service->name, made.dns_names);
+  if (model.external_service) add_external(*model.external_service, made.dns_names);
   model.workload.certificate = std::move(made);
 }
 
@@ -54,9 +67,7 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
   CertificateModel made = certificate_for(platform, secret);
   add_service_names(model.headless_service, resource.namespace_, platform, made.dns_names);
   add_service_names("*." + model.headless_service, resource.namespace_, platform, made.dns_names);
-  for (const ExternalServiceModel& service : model.external_services) {
-    add_external(resource, service.name, made.dns_names);
-  }
+  for (const ExternalServiceModel& service : model.external_services) add_external(service, made.dns_names);
   model.workload.certificate = std::move(made);
 }
 

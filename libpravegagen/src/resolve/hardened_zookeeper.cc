@@ -8,11 +8,13 @@
 #include "model/security.h"
 #include "model/zookeeper_config.h"
 #include "model/zookeeper_ports.h"
+#include "resolve/certificate_restart.h"
 #include "resolve/hardened.h"
 #include "resolve/hardened_tls.h"
 #include "resolve/pod_parts.h"
 #include "resources/memory.h"
 #include "resources/object_names.h"
+#include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/quantity.h"
@@ -28,6 +30,8 @@ constexpr std::string_view kSizeComponent = "zookeeper-size";
 constexpr std::string_view kHeapVariable = "ZK_SERVER_HEAP";  // MB
 // Up to 50 s to leave the ensemble, then the server's own stop.
 constexpr std::int64_t kZookeeperGraceSeconds = 60;
+// The readiness probe of pravega/zookeeper can pass before a restarted member has synchronized with the leader.
+constexpr std::int32_t kZookeeperMinReadySeconds = 10;
 // The start script may look for the ensemble for 40 s.
 constexpr hardened::Timing kZookeeperLiveness = {60, 10, 10, 3};
 // The readiness script starts two JVMs at the moment when it makes a voter of an observer.
@@ -105,6 +109,7 @@ void harden_zookeeper_pod(const ZookeeperResource& resource, const Platform& pla
     }
   }
   workload.pod_management_policy = "OrderedReady";
+  workload.min_ready_seconds = kZookeeperMinReadySeconds;
   workload.termination_grace_period_seconds = pod.termination_grace_period_seconds.value_or(kZookeeperGraceSeconds);
   workload.priority_class = platform.zookeeper_priority;
   workload.pre_stop = {"bash", "/conf/pre-stop.sh"};
@@ -222,11 +227,24 @@ void resolve_commands(const ZookeeperResource& resource, std::int32_t client_por
   model.config.data.set("logback.xml", scripts::official_zookeeper_logging());
 }
 
+// ZooKeeper reloads the certificate of its client port from version 3.8.5 on. A tag such as "3.8" may be older than that.
+void restart_members_on_renewal(const ZookeeperClusterSpec& spec, ZookeeperModel& model) {
+  if (!spec.tls) return;
+  const std::string& tag = value_or_empty(value_or_empty(spec.image).tag);
+  if (is_official_zookeeper(spec) && !is_version_below(tag.substr(0, tag.find_first_of("-@")) + ".0", "3.8.5")) return;
+  constexpr std::string_view kReadSettings = ". /conf/env.sh\n";
+  std::string ready = model.config.data.at("ready.sh");
+  ready.insert(ready.find(kReadSettings) + kReadSettings.size(), hardened::zookeeper_certificate_restart());
+  model.config.data.set("ready.sh", std::move(ready));
+}
+
 ZookeeperSizeJobModel size_job(const ZookeeperResource& resource, const ZookeeperModel& model, std::int32_t client_port,
                                const Platform& platform) {
   ZookeeperSizeJobModel job;
   job.labels = hardened::instance_labels(App::zookeeper, kSizeComponent, resource.name, platform);
   job.script = scripts::zookeeper_size(resource.name, model.headless.name, model.client.name, client_port, model.workload.replicas);
+  // Argo CD runs the Job in every sync, before it updates the members. An ensemble that is down must not block the sync that fixes it.
+  if (platform.tool == Tool::argocd) job.script = "timeout 300 bash -c " + scripts::quoted(job.script) + " || [ $? = 124 ]\n";
   static const Value kResources = hardened::resources({"50m", "500m", "512Mi"});
   job.resources = kResources;
   job.pod_security_context = security::pod_context_without_volumes(platform);
@@ -262,6 +280,7 @@ ZookeeperModel harden_zookeeper(const ZookeeperResource& resource, const Platfor
   resolve_config(resource, ports, model);
   resolve_commands(resource, ports.client, model);
   hardened::resolve_tls(resource, platform, model);
+  restart_members_on_renewal(spec, model);
   model.size_job = size_job(resource, model, ports.client, platform);
   return model;
 }

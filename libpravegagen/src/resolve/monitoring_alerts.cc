@@ -15,6 +15,11 @@ constexpr std::string_view kCritical = "critical";
 constexpr std::string_view kWarning = "warning";
 constexpr std::string_view kInfo = "info";
 
+#define PVG_CERTIFICATE_TIME(event) \
+  "certmanager_certificate_" event \
+  "_timestamp_seconds{name=\"[[certificate]]\",namespace=\"[[namespace]]\"} or " \
+  "certmanager_certificate_" event "_timestamp_seconds{name=\"[[certificate]]\",exported_namespace=\"[[namespace]]\"}"
+
 // Memory is the resident set: the working set also counts pages of files, of which servers with a journal have many,
 // and which the kernel takes back.
 constexpr AlertRow kCommon[] = {
@@ -34,7 +39,20 @@ constexpr AlertRow kCommon[] = {
      "The PodDisruptionBudget for the [[subject]] blocks node drains",
      "PodDisruptionBudget [[budget_name]] (maxUnavailable: [[allowed]]) has allowed no evictions for an hour. Nodes that run its ready "
      "pods cannot be drained. Check whether some of its pods are unavailable."},
+    // Prometheus renames cert-manager's label "namespace" to "exported_namespace" unless it honors the labels of the target.
+    {"[[Component]]CertificateExpiring",
+     "max(" PVG_CERTIFICATE_TIME("expiration") ") - time() and max(" PVG_CERTIFICATE_TIME("renewal") ") > 0 < time()", "15m", kWarning,
+     "The certificate of the [[subject]] was not renewed",
+     "cert-manager has not renewed Certificate [[certificate]] on schedule. The remaining lifetime is {{ $value | humanizeDuration }}. "
+     "After that, TLS connections fail. Run `kubectl describe certificate [[certificate]]` to find the cause."},
+    {"[[Component]]CertificateNotLoaded",
+     "max by (pod) (kube_pod_container_state_started{[[restarting]]}) < scalar(max(" PVG_CERTIFICATE_TIME("not_before") "))", "1h",
+     kWarning, "{{ $labels.pod }} still uses its previous certificate",
+     "Certificate [[certificate]] was renewed more than an hour ago, but this server has not restarted to load it. It waits while other "
+     "replicas are unavailable. Restore them, or restart the pod before the previous certificate expires."},
 };
+
+#undef PVG_CERTIFICATE_TIME
 
 constexpr AlertRow kZookeeper[] = {
     {"ZookeeperNoMajority", "sum([[ready]]) < [[majority]] [[unless_new]]", "1m", kCritical, "ZooKeeper [[cluster]] has no quorum",

@@ -59,7 +59,7 @@ class Owner:
     def serial(self, kind: str, port: int) -> str:
         """Of the certificate that the first pod shows."""
         (pod, *_) = self.cluster.get("-n", "default", "pods", "-l", f"component={kind}")["items"]
-        show = f"openssl s_client -connect {pod['status']['podIP']}:{port} </dev/null 2>/dev/null | openssl x509 -noout -serial"
+        show = f"openssl s_client -connect {pod['status']['podIP']}:{port} </dev/null 2>/dev/null | openssl x509 -noout -serial || true"
         return self.cluster.inside("bash", "-c", show)
 
 
@@ -109,10 +109,6 @@ def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner.brings_certificates(authority)
     owner.types_the_one_with("make_secret controller-tls")
     wait_until("the segment store loads its new certificate by itself", 300, lambda: "it shows the old one" if stores() == before[0] else "")
-    if controllers() != before[1]:
-        raise Failed("controllers load a new certificate by themselves, and the page says that they do not")
-    owner.types_the_one_with("rollout restart deployment/pravega-pravega-controller statefulset/zookeeper")
+    wait_until("the controller restarts with its new certificate", 300, lambda: "not yet" if controllers() in (before[1], "") else "")
     owner.stack.wait()
-    if controllers() == before[1]:
-        raise Failed("controllers show the old certificate after their restart")
     owner.stack.serves()

@@ -36,8 +36,8 @@ class Report:
                 print(f"passed {what}")
 
 
-def render(program, path):
-    done = subprocess.run([program, "render", "--mode=hardened", str(path)], capture_output=True, text=True, timeout=300)
+def render(program, path, *options):
+    done = subprocess.run([program, "render", "--mode=hardened", *options, str(path)], capture_output=True, text=True, timeout=300)
     if done.returncode != 0:
         sys.exit(f"render of {path} exits {done.returncode}\n{done.stderr}")
     return [d for d in yaml.load_all(done.stdout, Loader=LOADER) if d]
@@ -145,15 +145,15 @@ def check_pod_monitors(case, documents, report):
         report.check(f"{case}: PodMonitor {monitor['metadata']['name']}", "\n".join(problems))
 
 
-def check_behaviour(promtool, documents, folder, report):
-    """behaviour.yaml: in each case the alerts that it names fire, with their texts, and no others."""
-    rules = {a["alert"]: a for r in rules_of(documents) for g in r["spec"]["groups"] for a in g["rules"]}
+def check_behaviour(promtool, documents, folder, report, file="behaviour.yaml", part=""):
+    """In each case of the file, the alerts that it lists fire with their texts, and no other alert that has `part` in its name."""
+    rules = {a["alert"]: a for r in rules_of(documents) for g in r["spec"]["groups"] for a in g["rules"] if part in a["alert"]}
     files = []
     for rule in rules_of(documents):
         files.append(f"run-{rule['metadata']['name']}.yaml")
         write(folder / files[-1], rule["spec"])
     # Everything is text there: 0x180 is a series of zeros.
-    scenes = yaml.load((HERE / "behaviour.yaml").read_text(encoding="utf-8"), Loader=yaml.BaseLoader)
+    scenes = yaml.load((HERE / file).read_text(encoding="utf-8"), Loader=yaml.BaseLoader)
     never = set(rules)
     for case in scenes["cases"]:
         fires = case.get("fires", {})
@@ -206,6 +206,9 @@ def main():
             check_pod_monitors(case, documents, report)
             if case == "monitoring":
                 check_behaviour(promtool, documents, folder, report)
+        documents = render(options.pravegagen, ROOT / "examples/gallery/tls.yaml", "--set=RenderConfig.spec.monitoring.rules=true")
+        check_rules(promtool, "tls", documents, folder, report)
+        check_behaviour(promtool, documents, folder, report, "certificates.yaml", "Certificate")
     print(f"monitoring: {report.passed} passed, {report.failed} failed")
     return 1 if report.failed else 0
 
