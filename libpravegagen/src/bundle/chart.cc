@@ -157,15 +157,48 @@ std::string object_template(const BundleObject& object, const ChartContent& cont
   return "{{- if .Values." + std::string(found->name) + " }}\n" + text + "{{- end }}\n";
 }
 
-// Where an object is: what names no namespace is in the release's.
-std::string namespace_of(const BundleObject& object, const ChartContent& content) {
-  const std::string_view fixed = object.tree.find("metadata")->text_at("namespace");
-  const bool follows = std::any_of(content.values.begin(), content.values.end(), [](const ChartValue& one) { return one.name.empty(); });
-  return follows || fixed.empty() ? "{{ .Release.Namespace }}" : std::string(fixed);
+// Returns the namespace of the input if the chart replaces it with the namespace of the release, and otherwise an empty string.
+std::string_view replaced_namespace(const ChartContent& content) {
+  const auto found = std::find_if(content.values.begin(), content.values.end(), [](const ChartValue& one) { return one.name.empty(); });
+  return found == content.values.end() ? std::string_view() : std::string_view(found->in_objects);
 }
 
-std::string notes(const ChartContent& content) {
+// Returns the object's namespace, or an empty string if the object is in the namespace of the release.
+std::string fixed_namespace(const BundleObject& object, const ChartContent& content) {
+  return std::string(replaced_namespace(content).empty() ? object.tree.find("metadata")->text_at("namespace") : "");
+}
+
+std::string namespace_of(const BundleObject& object, const ChartContent& content) {
+  const std::string fixed = fixed_namespace(object, content);
+  return fixed.empty() ? "{{ .Release.Namespace }}" : fixed;
+}
+
+// Returns a template that renders nothing, and fails if the release would lose data. `lookup` finds nothing during `helm template`.
+std::string checks(const ChartContent& content, const ChartFacts& facts) {
+  std::string out;
+  const std::string_view home = replaced_namespace(content);
+  if (!facts.shared.empty() && !home.empty()) {
+    out += concat({"{{- if and .Release.IsInstall (ne .Release.Namespace \"", home,
+                   "\") }}\n{{- fail \"this chart was generated for the namespace ", home,
+                   ", and a release in another namespace would use the same ", facts.shared,
+                   ". Generate a separate chart from an input with this namespace and its own ", facts.shared, "\" }}\n{{- end }}\n"});
+  }
+  for (const BundleObject& object : content.objects) {
+    if (object.component != Component::bookie || object.role != Role::workload) continue;
+    const std::string_view name = object.tree.find("metadata")->text_at("name");
+    const std::string fixed = fixed_namespace(object, content);
+    out += concat({"{{- $desired := int (", count_expression(at(object.tree, {"spec", "replicas"}), content.slots, content.values),
+                   ") }}\n{{- with lookup \"apps/v1\" \"StatefulSet\" ", fixed.empty() ? ".Release.Namespace" : "\"" + fixed + "\"", " \"",
+                   name, "\" }}{{ if lt $desired (int .spec.replicas) }}\n{{- fail (printf \"scaling StatefulSet/", name,
+                   " from %d to %d removes bookies without decommissioning them, which can lose data. Keep the current number of "
+                   "bookies, or scale down with `pravegagen apply` first\" (int .spec.replicas) $desired) }}\n{{- end }}{{ end }}\n"});
+  }
+  return out;
+}
+
+std::string notes(const ChartContent& content, const ChartFacts& facts) {
   std::string out = "{{ .Chart.Name }} is starting.\n";
+  if (!facts.shared.empty()) out += "Install this chart only once: every release of it uses the same " + facts.shared + ".\n";
   const auto is_test = [](const BundleObject& object) { return !object.role; };
   if (std::any_of(content.objects.begin(), content.objects.end(), is_test)) {
     out +=
@@ -184,10 +217,14 @@ std::string notes(const ChartContent& content) {
 
 std::vector<BundleFile> chart_files(const ChartContent& content, const ChartFacts& facts) {
   const std::vector<Entry> entries = entries_of(content);
-  std::vector<BundleFile> out = {{".helmignore", ".pravegagen\n"},        chart_yaml(facts),
-                                 values_yaml(entries, content.fixed),     values_schema(entries),
-                                 {"templates/NOTES.txt", notes(content)}, {"templates/_checksum.tpl", std::string(checksum_helper())}};
+  std::vector<BundleFile> out = {{".helmignore", ".pravegagen\n"},
+                                 chart_yaml(facts),
+                                 values_yaml(entries, content.fixed),
+                                 values_schema(entries),
+                                 {"templates/NOTES.txt", notes(content, facts)},
+                                 {"templates/_checksum.tpl", std::string(checksum_helper())}};
   std::map<std::string, std::string> templates;
+  if (std::string text = checks(content, facts); !text.empty()) templates["templates/checks.yaml"] = std::move(text);
   for (const BundleObject& object : content.objects) {
     const std::string stem = object.role ? file_stem(component_text(object.component)) : "tests/stream";
     templates["templates/" + stem + ".yaml"] += object_template(object, content);

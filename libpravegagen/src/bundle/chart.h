@@ -14,6 +14,7 @@ struct ChartFacts {
   std::string name;         // of the chart
   std::string app_version;  // of Pravega; may be empty
   std::string kubernetes;   // the oldest server: "1.25"
+  std::string shared;       // What all releases would share, such as "external DNS names"; may be empty.
 };
 
 [[nodiscard]] std::vector<BundleFile> chart_files(const ChartContent& content, const ChartFacts& facts);

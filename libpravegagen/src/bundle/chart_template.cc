@@ -141,6 +141,11 @@ std::string template_text(const Value& object, const Slots& slots, const std::ve
   return Writer(object, slots, values).take();
 }
 
+std::string count_expression(const Value& count, const Slots& slots, const std::vector<ChartValue>& values) {
+  const auto found = slots.find(&count);
+  return found == slots.end() ? scalar_text(count) : expression(found->second.front(), values);
+}
+
 std::string literal_text(std::string_view text) {
   std::string out;
   for (std::size_t at = text.find("{{"); at != std::string_view::npos; at = text.find("{{")) {

@@ -12,6 +12,9 @@ namespace pvg {
 
 [[nodiscard]] std::string template_text(const Value& object, const Slots& slots, const std::vector<ChartValue>& values);
 
+// Returns the template expression, without braces, for an integer of an object.
+[[nodiscard]] std::string count_expression(const Value& count, const Slots& slots, const std::vector<ChartValue>& values);
+
 // Text that Helm is to print as it is.
 [[nodiscard]] std::string literal_text(std::string_view text);
 

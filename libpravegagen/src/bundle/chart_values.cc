@@ -209,11 +209,22 @@ class Finder {
     if (!now.empty()) accept_text(std::move(value), "*", "metadata.namespace", "the namespace");
   }
 
+  // Helm updates the StatefulSets of all zones at once, so a change to their pod template would restart a bookie in every zone.
+  [[nodiscard]] bool restarts_all_zones(const ChartValueRow& row) const {
+    if (row.kind != kBookkeeper || row.form == ValueForm::growing_count || row.path.starts_with("spec.storage.")) return false;
+    return std::any_of(resources_.begin(), resources_.end(),
+                       [](const Value& one) { return items(at(one, {"spec", "rackAwareness", "zones"})).size() > 1; });
+  }
+
   void try_row(const ChartValueRow& row) {
     if (!has_kind(row.kind)) return;
     const Value* now = value_of(row);
     const auto given = classes_.find(row.name);
     if (now == nullptr && given == classes_.end()) return;
+    if (restarts_all_zones(row)) {
+      content_.fixed.emplace_back(row.name);
+      return;
+    }
     ChartValue value;
     value.name = row.name;
     value.field = std::string(row.kind).append(".").append(row.path);

@@ -14,11 +14,19 @@ namespace pvg {
 
 namespace {
 
-// A test of Helm's: made by `helm test`, and by nothing else.
-BundleObject helm_test(Value job) {
-  Value annotations = Value::map({{"helm.sh/hook", "test"}, {"helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded"}});
-  job.find("metadata")->set("annotations", std::move(annotations));
-  return {Component::pravega, std::nullopt, std::move(job)};
+// Converts the Job to a test hook. `helm test --logs` can read only a Pod that has the name of the hook and still exists after the test.
+BundleObject helm_test(const Value& job) {
+  const Value& pod = at(job, {"spec", "template"});
+  Value metadata = at(job, "metadata");
+  Value annotations = at(pod, {"metadata", "annotations"}).is_map() ? at(pod, {"metadata", "annotations"}) : Value(Value::Map());
+  annotations.set("helm.sh/hook", "test");
+  annotations.set("helm.sh/hook-delete-policy", "before-hook-creation");
+  metadata.set("annotations", std::move(annotations));
+  metadata.set("labels", at(pod, {"metadata", "labels"}));
+  Value spec = at(pod, "spec");
+  spec.set("activeDeadlineSeconds", at(job, {"spec", "activeDeadlineSeconds"}));
+  return {Component::pravega, std::nullopt,
+          Value::map({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", std::move(metadata)}, {"spec", std::move(spec)}})};
 }
 
 std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
@@ -43,10 +51,21 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     out.warnings = warnings_of(diagnostics);
     for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, tree_of(node)});
     if (tests == Tests::helm) {
-      for (Value& job : stream_check_jobs(run)) out.objects.push_back(helm_test(std::move(job)));
+      for (const Value& job : stream_check_jobs(run)) out.objects.push_back(helm_test(job));
     }
     return out;
   };
+}
+
+// Returns what two releases of the chart would have in common even in different namespaces, or an empty string.
+std::string_view shared_by_releases(const Value& resource) {
+  const Value& spec = at(resource, "spec");
+  for (const Member& storage : members(at(spec, {"pravega", "longtermStorage"}))) {
+    if (storage.key != "filesystem" || storage.value.find("nfs") != nullptr) return "long-term storage location";
+  }
+  const Value& access = at(spec, "externalAccess");
+  const bool has_names = at(access, "enabled") == Value(true) && !access.text_at("domainName").empty();
+  return has_names || (access.is_string() && !spec.text_at("domainName").empty()) ? "external DNS names" : "";
 }
 
 ChartFacts facts_of(const std::vector<Value>& resources, const Platform& platform) {
@@ -57,6 +76,9 @@ ChartFacts facts_of(const std::vector<Value>& resources, const Platform& platfor
   facts.name = named.find("metadata")->text_at("name");
   if (pravega != resources.end()) facts.app_version = pravega->find("spec")->text_at("version");
   facts.kubernetes = std::to_string(platform.kubernetes.major) + "." + std::to_string(platform.kubernetes.minor);
+  for (const Value& resource : resources) {
+    if (facts.shared.empty()) facts.shared = shared_by_releases(resource);
+  }
   return facts;
 }
 
