@@ -27,7 +27,7 @@ func (r *Reconciler) do(ctx context.Context, action pravegagen.Action) (bool, er
 	object, err := r.get(ctx, action.Object)
 	if apierrors.IsNotFound(err) {
 		isGone := action.Operation == pravegagen.OpDelete || action.Operation == pravegagen.OpOrphan || action.Until == "deleted"
-		return isGone, nil
+		return isGone || action.Operation == pravegagen.OpPatch && action.Object.UID == "", nil
 	}
 	if err != nil {
 		return false, err
@@ -39,7 +39,12 @@ func (r *Reconciler) do(ctx context.Context, action pravegagen.Action) (bool, er
 	case pravegagen.OpWait:
 		return r.holds(ctx, object, action)
 	case pravegagen.OpDelete:
-		return false, r.delete(ctx, object, metav1.DeletePropagationForeground)
+		isDone := action.Wait != nil && !*action.Wait
+		if action.Force {
+			uid := object.GetUID()
+			return isDone, client.IgnoreNotFound(r.Delete(ctx, object, client.GracePeriodSeconds(0), client.Preconditions{UID: &uid}))
+		}
+		return isDone, r.delete(ctx, object, metav1.DeletePropagationForeground)
 	case pravegagen.OpOrphan:
 		return false, r.delete(ctx, object, metav1.DeletePropagationOrphan)
 	case pravegagen.OpScale:
@@ -147,6 +152,10 @@ func (r *Reconciler) holds(ctx context.Context, object *unstructured.Unstructure
 			return false, fmt.Errorf("%s/%s has failed", object.GetKind(), object.GetName())
 		}
 		return hasCondition(object, action.Until), nil
+	case "Ready":
+		return object.GetDeletionTimestamp() == nil && hasCondition(object, action.Until), nil
+	case "allReady":
+		return isSeen(object) && number(object, "status", "readyReplicas") >= number(object, "spec", "replicas"), nil
 	case "replicas", "readyReplicas", "updatedReplicas":
 		return number(object, "status", action.Until) == action.Replicas, nil
 	case "rolledOut":
