@@ -7,7 +7,7 @@ import signal
 import sys
 import tempfile
 
-from suite import adoption, batch, behaviour, cases, definitions, interrupted, plane as planes, planning, pod_values, prove, random_stacks, schemas, single_edits, stack
+from suite import adoption, applying, batch, behaviour, cases, definitions, guard, interrupted, plane as planes, planning, pod_values, prove, random_stacks, schemas, single_edits, stack
 from suite.report import Report
 
 ROOT = cases.ROOT
@@ -110,6 +110,7 @@ def plan_checks(options, report, bin_folder):
     plane = planes.Plane(bin_folder, lease=20, nodes=12)  # old bookies stand beside new ones
     try:
         plane.start()
+        guard.install(plane, options.pravegagen)
         with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
             planning.run(plane, report, options.pravegagen, folder, options.thorough)
     finally:
@@ -123,6 +124,7 @@ def killed_checks(options, report, bin_folder):
     plane = planes.Plane(bin_folder, lease=20, nodes=8)
     try:
         plane.start()
+        guard.install(plane, options.pravegagen)
         with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
             interrupted.run(plane, report, options.pravegagen, folder, options.thorough)
     finally:
@@ -136,14 +138,42 @@ def adoption_checks(options, report, bin_folder):
     plane = planes.Plane(bin_folder, lease=20)
     try:
         plane.start()
+        guard.install(plane, options.pravegagen)
         with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
             adoption.run(plane, report, options.pravegagen, folder)
     finally:
         plane.stop(options.logs and pathlib.Path(options.logs) / "adoption")
 
 
+def apply_checks(options, report, bin_folder):
+    if not options.pravegagen:
+        report.leave_out("apply", "it requires --pravegagen")
+        return
+    plane = planes.Plane(bin_folder, nodes=8)
+    try:
+        plane.start()
+        guard.install(plane, options.pravegagen)
+        with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
+            applying.run(plane, report, options.pravegagen, folder)
+    finally:
+        plane.stop(options.logs and pathlib.Path(options.logs) / "apply")
+
+
+def guard_checks(options, report, bin_folder):
+    if not options.pravegagen:
+        report.leave_out("guard", "it requires --pravegagen")
+        return
+    plane = planes.Plane(bin_folder)
+    try:
+        plane.start()
+        with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
+            guard.run(plane, report, options.pravegagen, folder)
+    finally:
+        plane.stop(options.logs and pathlib.Path(options.logs) / "guard")
+
+
 GROUPS = {"batch": batch_checks, "definitions": definition_checks, "behaviour": behaviour_checks, "plans": plan_checks, "killed": killed_checks,
-          "adoption": adoption_checks}
+          "adoption": adoption_checks, "apply": apply_checks, "guard": guard_checks}
 
 
 def proofs(options, report, bin_folder):

@@ -13,6 +13,7 @@ import subprocess
 
 from .batch import stable
 from .cases import ROOT, label, load_all
+from .guard import PERMIT
 from .live import PATIENCE, ready, wait_until
 from .planning import Cluster, checked
 
@@ -293,6 +294,8 @@ def run(plane, report, pravegagen, folder):
     checked(report, "status: pods that nobody replaces", lambda: old_pods(cluster))
     checked(report, "status: the Job that makes a stream", lambda: check_job(cluster))
     checked(report, "adopt: claims of later bookies stay", lambda: grows(cluster, bookkeeper))
-    cluster.kubectl("scale", "statefulset/bookkeeper-bookie", "--replicas=3")
+    for permit, spec in (("3", {}), (None, {"replicas": 3})):
+        patch = {"metadata": {"annotations": {PERMIT: permit}}, "spec": spec}
+        cluster.kubectl("patch", "statefulset/bookkeeper-bookie", "-p", json.dumps(patch))
     checked(report, "adopt: the definitions go, claims and pods stay", lambda: definitions_go(cluster, pods, claims))
     checked(report, "adopt: render --mode operator is what there is, without uids", lambda: applied(cluster, []))
