@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "graph/changed_map.h"
+#include "graph/object_fields.h"
 #include "graph/object_map.h"
-#include "schema/pass_through.h"
 #include "value/diagnostic_at.h"
 #include "value/json_writer.h"
 #include "value/reader.h"
@@ -44,18 +44,14 @@ std::string json_of(const Value& value) {
   return out;
 }
 
-// A pod template by the types of Kubernetes: what is misspelt in an overlay is found as it is in a resource.
-void check_templates(const Run& run, const Graph& graph, const Source& answer, Diagnostics& diagnostics) {
+// A misspelled field is reported in an overlay as it is in a custom resource.
+void check_overlaid_objects(const Run& run, const Graph& graph, const Source& answer, Diagnostics& diagnostics) {
   for (const Node& node : graph.nodes) {
-    const Value* spec = node.overlaid.find("spec");
-    const Value* pod = spec == nullptr ? nullptr : spec->find("template");
-    if (pod == nullptr || node.role != Role::workload) continue;
+    if (node.overlaid.is_null()) continue;
     const Document document{0, 0, node.overlaid, {}};
     Diagnostics found;
     DecodeContext context(document, answer, Mode::hardened, UnknownFields::standard, found, run.platform.kubernetes.minor);
-    const Path root;
-    const Path in_spec = root / "spec";
-    check_pass_through(*pod, "PodTemplateSpec", in_spec / "template", context);
+    check_object_fields(node.overlaid, context);
     const std::string object = std::string(kube::kind(node.object)) + "/" + kube::metadata(node.object).name;
     for (const Diagnostic& problem : found.all()) {
       report(run, problem.severity, problem.code, object + ": " + problem.path.text() + ": " + problem.message, problem.hint, diagnostics);
@@ -86,7 +82,7 @@ void apply_overlays(Run& run, Diagnostics& diagnostics) {
   const Value map = documents.empty() ? Value() : documents.front().root;
   std::vector<MapProblem> wrong = take_object_map(map, run.config.document, run.graph);
   for (MapProblem& problem : wrong) report_failure(run, "after applying the overlays, " + problem.message, problem.hint, diagnostics);
-  if (wrong.empty()) check_templates(run, run.graph, answer, diagnostics);
+  if (wrong.empty()) check_overlaid_objects(run, run.graph, answer, diagnostics);
 }
 
 }  // namespace pvg

@@ -248,7 +248,7 @@ CompileResult lint_objects(const std::vector<Source>& sources, const CompileOpti
   CompileResult result;
   const Run run = compiled(sources, options, result.diagnostics);
   const std::vector<Value> objects = trees_of(run.graph);
-  std::vector<LintFinding> found = lint(objects, run.platform.pod_security);
+  std::vector<LintFinding> found = lint(objects, run.platform.pod_security, run.platform.kubernetes.minor);
   for (LintFinding& finding : lint_for_tool(objects, run.platform.tool)) found.push_back(std::move(finding));
   found = waived(std::move(found), run.config, result.diagnostics);
   conclude(options, result.diagnostics);

@@ -65,6 +65,11 @@ FieldPath Findings::path_to_text(std::string_view key, std::string_view text) co
   return find_path(node_.origin->root, same, path) ? path : FieldPath{"metadata", "name"};
 }
 
+FieldPath Findings::path_to_key(std::string_view key) const {
+  FieldPath path;
+  return find_path(node_.origin->root, [&](std::string_view k, const Value&) { return k == key; }, path) ? path : FieldPath{"spec"};
+}
+
 FieldPath Findings::path_to_volume(std::string_view name_or_path) const {
   FieldPath path;
   const auto asks = [&](std::string_view k, const Value& v) {

@@ -44,12 +44,15 @@ constexpr std::string_view kPod = "spec.template.spec.";
 
 class Linter {
  public:
-  Linter(const std::vector<Value>& objects, PodSecurity level) : objects_(objects), level_(level) {
+  Linter(const std::vector<Value>& objects, PodSecurity level, int minor) : objects_(objects), level_(level), minor_(minor) {
     for (const Value& object : objects) {
       if (is_kind(object, "Service")) services_.insert(own_name(object));
       for (const Value& container : items(at(object, {"spec", "template", "spec", "containers"}))) {
         const ImageName image = parse_image(std::string(container.text_at("image")));
-        if (is_official_zookeeper(image.repository, image.tag)) official_ensembles_.insert(at(object, "spec").text_at("serviceName"));
+        const Value::List& command = items(at(container, "command"));
+        const bool has_official_start = !command.empty() && command.back() == Value("/conf/zookeeperStart.sh");
+        if (has_official_start || is_official_zookeeper(image.repository, image.tag))
+          official_ensembles_.insert(at(object, "spec").text_at("serviceName"));
       }
       if (!is_kind(object, "RoleBinding") && !is_kind(object, "ClusterRoleBinding")) continue;
       for (const Value& subject : items(at(object, "subjects"))) bound_accounts_.insert(subject.text_at("name"));
@@ -77,13 +80,14 @@ class Linter {
   }
 
   void check_pod(const Value& pod, bool ends) {
-    for (SecurityViolation& violation : security_violations(pod)) {
+    for (const SecurityViolation& violation : security_violations(at(*object_, {"spec", "template"}), minor_)) {
+      const std::string message = violation.subject + " " + violation.requirement;
       if (violation.least > level_) {
-        add("L01", std::string(kPod) + violation.field,
-            "to meet the \"" + std::string(level_text(level_)) + "\" Pod Security Standard, " + violation.message);
+        add("L01", "spec.template." + violation.field,
+            "to meet the \"" + std::string(level_text(level_)) + "\" Pod Security Standard, " + message);
       }
       if (violation.least == PodSecurity::privileged) {
-        add("L06", std::string(kPod) + violation.field, "to stay isolated from the node, " + violation.message);
+        add("L06", "spec.template." + violation.field, "to stay isolated from the node, " + message);
       }
     }
     for (const std::string_view list : {"initContainers", "containers"}) {
@@ -246,6 +250,7 @@ class Linter {
 
   const std::vector<Value>& objects_;
   PodSecurity level_;
+  int minor_;
   std::set<std::string_view> services_;
   std::set<std::string_view> official_ensembles_;  // by their headless Services
   std::set<std::string_view> bound_accounts_;
@@ -257,6 +262,8 @@ class Linter {
 
 std::span<const LintCheck> lint_checks() { return kChecks; }
 
-std::vector<LintFinding> lint(const std::vector<Value>& objects, PodSecurity level) { return Linter(objects, level).take(); }
+std::vector<LintFinding> lint(const std::vector<Value>& objects, PodSecurity level, int minor) {
+  return Linter(objects, level, minor).take();
+}
 
 }  // namespace pvg

@@ -28,7 +28,7 @@ struct LintFinding {
   std::string message;
 };
 
-// By object, in their order. `level`: what the namespace of the pods enforces.
-[[nodiscard]] std::vector<LintFinding> lint(const std::vector<Value>& objects, PodSecurity level);
+// Returns the findings in the order of the objects. The pods' namespace enforces `level` in Kubernetes 1.`minor` or later.
+[[nodiscard]] std::vector<LintFinding> lint(const std::vector<Value>& objects, PodSecurity level, int minor = kOldestKubernetes.minor);
 
 }  // namespace pvg

@@ -6,8 +6,6 @@ namespace pvg::placement {
 
 namespace {
 
-constexpr std::string_view kHost = "kubernetes.io/hostname";
-constexpr std::string_view kZone = "topology.kubernetes.io/zone";
 constexpr std::int32_t kPreferredWeight = 100;
 
 }  // namespace
@@ -18,9 +16,31 @@ Value label_selector(const TextMap& labels) {
   return Value::map({{"matchLabels", std::move(match)}});
 }
 
+bool matches_expression(const Value& expression, const Value& labels) {
+  const std::string_view relation = expression.text_at("operator");
+  const Value& label = at(labels, expression.text_at("key"));
+  const Value::List& values = items(at(expression, "values"));
+  const bool is_in = label.is_string() && std::find(values.begin(), values.end(), label) != values.end();
+  if (relation == "In") return is_in;
+  if (relation == "NotIn") return !is_in;
+  if (relation == "Exists") return !label.is_null();
+  return relation == "DoesNotExist" && label.is_null();
+}
+
+bool selects(const Value& selector, const Value& labels) {
+  if (!selector.is_map()) return false;
+  for (const Member& member : members(at(selector, "matchLabels"))) {
+    const Value& label = at(labels, member.key);
+    if (label.is_null() || !(label == member.value)) return false;
+  }
+  const Value::List& expressions = items(at(selector, "matchExpressions"));
+  return std::all_of(expressions.begin(), expressions.end(),
+                     [&](const Value& expression) { return matches_expression(expression, labels); });
+}
+
 Value apart_on_hosts(const Value& selector, bool required) {
-  const Value term = Value::map({{"labelSelector", selector}, {"topologyKey", kHost}});
-  const Value rule = required ? Value::map({{"requiredDuringSchedulingIgnoredDuringExecution", Value::list({term})}})
+  const Value term = Value::map({{"labelSelector", selector}, {"topologyKey", kHostLabel}});
+  const Value rule = required ? Value::map({{kRequiredRules, Value::list({term})}})
                               : Value::map({{"preferredDuringSchedulingIgnoredDuringExecution",
                                              Value::list({Value::map({{"podAffinityTerm", term}, {"weight", kPreferredWeight}})})}});
   return Value::map({{"podAntiAffinity", rule}});
@@ -32,8 +52,8 @@ Value& object_at(Value& object, std::string_view member) {
 }
 
 void require_zone(std::string_view zone, Value& affinity) {
-  const Value in_zone = Value::map({{"key", kZone}, {"operator", "In"}, {"values", Value::list({zone})}});
-  Value& required = object_at(object_at(affinity, "nodeAffinity"), "requiredDuringSchedulingIgnoredDuringExecution");
+  const Value in_zone = Value::map({{"key", kZoneLabel}, {"operator", "In"}, {"values", Value::list({zone})}});
+  Value& required = object_at(object_at(affinity, "nodeAffinity"), kRequiredRules);
   Value::List terms = items(at(required, "nodeSelectorTerms"));
   // An empty term matches no node, so it stays empty. With the zone added, it would match nodes that the other terms exclude.
   const auto is_empty = [](const Value& term) { return at(term, "matchExpressions").empty() && at(term, "matchFields").empty(); };
@@ -57,8 +77,8 @@ Value spread(std::string_view topology_key, Binding binding, const Value& select
   return out;
 }
 
-Value spread_over_hosts(Binding binding, const Value& selector) { return spread(kHost, binding, selector); }
-Value spread_over_zones(Binding binding, const Value& selector) { return spread(kZone, binding, selector); }
+Value spread_over_hosts(Binding binding, const Value& selector) { return spread(kHostLabel, binding, selector); }
+Value spread_over_zones(Binding binding, const Value& selector) { return spread(kZoneLabel, binding, selector); }
 
 Binding zone_binding(const Platform& platform) { return platform.zones.empty() ? Binding::should : Binding::must; }
 

@@ -9,8 +9,16 @@
 
 namespace pvg::placement {
 
+inline constexpr std::string_view kHostLabel = "kubernetes.io/hostname";
+inline constexpr std::string_view kZoneLabel = "topology.kubernetes.io/zone";
+inline constexpr std::string_view kRequiredRules = "requiredDuringSchedulingIgnoredDuringExecution";
+
 // {matchLabels: …}
 [[nodiscard]] Value label_selector(const TextMap& labels);
+
+// Whether an object with these labels matches one of `matchExpressions`, or a whole selector. A missing selector matches nothing.
+[[nodiscard]] bool matches_expression(const Value& expression, const Value& labels);
+[[nodiscard]] bool selects(const Value& selector, const Value& labels);
 
 // No two pods on one host; only a preference when the declared nodes are fewer than the replicas.
 [[nodiscard]] Value apart_on_hosts(const Value& selector, bool required);

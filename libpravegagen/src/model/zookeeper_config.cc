@@ -1,9 +1,11 @@
 #include "model/zookeeper_config.h"
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 
 #include "text/trim.h"
+#include "text/utf8.h"
 #include "value/text_appender.h"
 
 namespace pvg {
@@ -26,10 +28,43 @@ void line(TextAppender& out, std::string_view key, std::int64_t value) { line(ou
 
 void line(TextAppender& out, std::string_view key, const std::optional<std::int64_t>& value) { line(out, key, value.value_or(0)); }
 
-std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports) {
+// Properties.load reads ISO 8859-1, so every other character is written as UTF-16 code units. `signs` are the further characters that
+// need a backslash.
+std::string properties_text(std::string_view text, std::string_view signs) {
+  std::string out;
+  const auto add_unit = [&](std::uint32_t unit) {
+    out += "\\u";
+    for (const unsigned shift : {12U, 8U, 4U, 0U}) out += "0123456789ABCDEF"[(unit >> shift) & 0xFU];
+  };
+  for (std::size_t i = 0; i < text.size();) {
+    const std::size_t length = utf8_length_at(text, i);
+    const std::uint32_t point = length == 0 ? 0xFFFDU : code_point_at(text, i, length);
+    if (point > 0xFFFFU) {
+      add_unit(0xD800U + ((point - 0x10000U) >> 10U));
+      add_unit(0xDC00U + (point & 0x3FFU));
+    } else if (point == '\n' || point == '\r') {
+      out += point == '\n' ? "\\n" : "\\r";
+    } else if (point > 0x7FU) {
+      add_unit(point);
+    } else {
+      if (point == '\\' || signs.find(text[i]) != std::string_view::npos) out += '\\';
+      out += text[i];
+    }
+    i += std::max<std::size_t>(length, 1);
+  }
+  return out;
+}
+
+std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports, ZooCfgText style) {
   std::string text;
   TextAppender out(text);
-  for (const auto& [key, value] : config.additional_config.value_or(TextMap{})) line(out, key, value);
+  for (const auto& [key, value] : value_or_empty(config.additional_config)) {
+    if (style == ZooCfgText::verbatim) {
+      line(out, key, value);
+    } else {
+      line(out, properties_text(trim(key), " \t\f=:#!"), properties_text(value, ""));
+    }
+  }
   line(out, "4lw.commands.whitelist", "cons, envi, conf, crst, srvr, stat, mntr, ruok");
   line(out, "dataDir", "/data");
   line(out, "standaloneEnabled", "false");
@@ -97,12 +132,13 @@ std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnviron
   return text;
 }
 
-TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports, const ZookeeperEnvironment& environment) {
+TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports, const ZookeeperEnvironment& environment,
+                              ZooCfgText text) {
   TextMap files;
   files.emplace("env.sh", zookeeper_env_sh(ports, environment));
   files.emplace("log4j-quiet.properties", log4j_quiet());
   files.emplace("log4j.properties", log4j());
-  files.emplace("zoo.cfg", zoo_cfg(config, ports));
+  files.emplace("zoo.cfg", zoo_cfg(config, ports, text));
   return files;
 }
 

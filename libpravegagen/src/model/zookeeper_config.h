@@ -26,10 +26,13 @@ struct ZookeeperEnvironment {
   std::int32_t size = 0;
 };
 
+// ZooKeeper reads zoo.cfg with java.util.Properties. zookeeper-operator does not escape additionalConfig for that format.
+enum class ZooCfgText : std::uint8_t { escaped, verbatim };
+
 // File name to text. zookeeper-operator pkg/zk/generators.go makeZkConfigString, makeZkEnvConfigString and the two for
 // log4j. The operator writes additionalConfig in random order; here it is sorted.
 [[nodiscard]] TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports,
-                                            const ZookeeperEnvironment& environment);
+                                            const ZookeeperEnvironment& environment, ZooCfgText text = ZooCfgText::escaped);
 [[nodiscard]] std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment);
 
 }  // namespace pvg

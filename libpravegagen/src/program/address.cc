@@ -62,6 +62,12 @@ std::optional<AddressRange> parse_address_range(std::string_view text) {
   return range.port ? std::optional(range) : std::nullopt;
 }
 
+bool has_query_parameter(std::string_view uri, std::string_view name) {
+  const std::string_view query = uri.substr(std::min(uri.find('?'), uri.size()));
+  return query.starts_with(concat({"?", name, "="})) || query.find(concat({"&", name, "="})) != std::string_view::npos ||
+         query.find(concat({"%26", name, "="})) != std::string_view::npos;
+}
+
 std::string awaited_address(std::string_view addresses) {
   const std::vector<std::string_view> all = split(addresses, ',');
   if (all.size() == 1) return std::string(addresses);

@@ -20,6 +20,9 @@ struct Address {
 // The list without the white space beside its commas, which the images' start scripts do not take.
 [[nodiscard]] std::string plain_addresses(std::string_view text);
 
+// Whether the query of a URI has this parameter. Like Pravega's ECS binding, it accepts "%26" as a separator.
+[[nodiscard]] bool has_query_parameter(std::string_view uri, std::string_view name);
+
 // What to wait for before a server starts: one address, or the headless Service behind which all of a list are, members of a
 // StatefulSet. Empty for others, as scripts wait for each in turn, and a dead one would hold up every start.
 [[nodiscard]] std::string awaited_address(std::string_view addresses);

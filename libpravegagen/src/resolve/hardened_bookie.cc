@@ -20,6 +20,7 @@
 #include "resources/object_names.h"
 #include "resources/ports.h"
 #include "resources/spec_access.h"
+#include "resources/version.h"
 #include "text/trim.h"
 #include "value/quantity.h"
 
@@ -193,6 +194,17 @@ void resolve_configuration(WorkloadModel& workload) {
                                    kResources});
 }
 
+// Apache's image runs as root up to 4.17 and as user 10000 from 4.18, which could not write the files of the earlier versions.
+void keep_root_user(const BookkeeperClusterSpec& spec, const Platform& platform, WorkloadModel& workload) {
+  if (platform.pod_security != PodSecurity::privileged || !is_apache_bookkeeper(spec) ||
+      is_version_below(value_or_empty(spec.version), "4.18.0"))
+    return;
+  const auto forbids_root = [](const Value& owner) { return at(owner, {"securityContext", "runAsNonRoot"}) == Value(true); };
+  const Value& pod = at(workload.pod_patch, "spec");
+  if (forbids_root(pod) || std::ranges::any_of(items(at(pod, "containers")), forbids_root)) return;
+  workload.pass_through.pod_security_context.set("runAsUser", Value(0));
+}
+
 void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platform, WorkloadModel& workload) {
   const BookkeeperClusterSpec& spec = resource.spec;
   const BookkeeperImageSpec& image = value_or_empty(value_or_empty(spec.image).image_spec);
@@ -218,6 +230,7 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
   harden_bookie_probes(value_or_empty(spec.probes), workload);
   harden_bookie_placement(spec, platform, workload);
   workload.pod_patch = hardened::pass_through(spec.pod_template, "partial PodTemplateSpec");
+  keep_root_user(spec, platform, workload);
 }
 
 }  // namespace
@@ -232,7 +245,8 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   workload.origin = resource.document;
   workload.replicas = value_or_empty(spec.replicas);
   workload.labels = bookie_labels(resource, platform);
-  workload.budget = {names::bookie(resource.name), workload.labels.object, 1, "IfHealthyBudget"};
+  workload.budget = {names::bookie(resource.name), workload.labels.object,
+                     std::max(1, value_or_empty(spec.max_unavailable_bookkeeper_replicas)), "IfHealthyBudget"};
   harden_bookie_pod(resource, platform, workload);
   resolve_directories(resource, model);
 

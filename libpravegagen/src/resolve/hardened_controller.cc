@@ -1,4 +1,6 @@
 // The controller in hardened mode.
+#include <algorithm>
+
 #include "catalog/jvm_options.h"
 #include "model/autoscaling.h"
 #include "model/checksum.h"
@@ -115,7 +117,8 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   workload.replicas = value_or_empty(pravega.controller_replicas);
   autoscale_controller(platform, workload);
   workload.labels = controller_labels(resource, platform);
-  workload.budget = {workload.name, workload.labels.object, 1, "AlwaysAllow"};
+  workload.budget = {workload.name, workload.labels.object, std::max(1, value_or_empty(pravega.max_unavailable_controller_replicas)),
+                     "AlwaysAllow"};
   harden_controller_pod(resource, platform, workload);
 
   const Value resources = pass_through(pravega.controller_resources, "ResourceRequirements");

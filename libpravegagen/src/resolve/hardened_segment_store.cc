@@ -1,4 +1,6 @@
 // The segment store in hardened mode.
+#include <algorithm>
+
 #include "catalog/jvm_options.h"
 #include "model/autoscaling.h"
 #include "model/checksum.h"
@@ -131,7 +133,8 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   workload.replicas = value_or_empty(pravega.segment_store_replicas);
   autoscale_segment_store(platform, workload);
   workload.labels = segment_store_labels(resource, platform);
-  workload.budget = {names::segment_store_budget(resource.name), workload.labels.object, 1, "AlwaysAllow"};
+  workload.budget = {names::segment_store_budget(resource.name), workload.labels.object,
+                     std::max(1, value_or_empty(pravega.max_unavailable_segment_store_replicas)), "AlwaysAllow"};
   harden_segment_store_pod(resource, platform, workload);
 
   const Value resources = pass_through(pravega.segment_store_resources, "ResourceRequirements");

@@ -1,6 +1,7 @@
 // Long-term storage in hardened mode.
 #include "model/java_options.h"
 #include "model/scripts.h"
+#include "program/address.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
@@ -89,7 +90,7 @@ void resolve_ecs(const EcsStorage& ecs, SegmentStoreModel& model) {
   data.set("EXTENDEDS3_PREFIX", start_script_text(value_or_empty(ecs.prefix)));
   const std::string& uri = value_or_empty(ecs.config_uri);
   const std::string& secret = value_or_empty(ecs.credentials);
-  if (secret.empty() || uri.find("identity") != std::string::npos) return;
+  if (secret.empty() || has_query_parameter(uri, "identity")) return;
   // The entry point would write the keys into the log and the command line. Its start script puts this variable behind all else, and the
   // last one wins.
   add_secret_properties({{"extendeds3.connect.config.uri", secret, "ACCESS_KEY_ID",

@@ -140,7 +140,7 @@ ZookeeperModel resolve_zookeeper(const ZookeeperResource& resource) {
   environment.cluster = resource.name;
   environment.size = workload.replicas;
   model.config = {names::zookeeper_config(resource.name), user_labels,
-                  zookeeper_config_data(value_or_empty(spec.config), ports, environment)};
+                  zookeeper_config_data(value_or_empty(spec.config), ports, environment, ZooCfgText::verbatim)};
 
   return model;
 }

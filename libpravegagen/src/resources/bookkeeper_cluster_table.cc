@@ -18,13 +18,12 @@ const Table& table_of<BookkeeperImageSpec>() {
                          .zero_is_unset = true}),
       field<&BookkeeperImageSpec::tag>("tag",
                                        {.doc = "Ignored. Set `spec.version` to choose the tag of the bookie image.", .omit_zero = true}),
-      field<&BookkeeperImageSpec::pull_policy>("pullPolicy",
-                                               {.doc = "`imagePullPolicy` of the bookie container. Required if you set `imageSpec`.",
-                                                .operator_default = "Always",
-                                                .hardened_default = "IfNotPresent",
-                                                .choices = "Always|Never|IfNotPresent",
-                                                .required = true,
-                                                .zero_is_unset = true}),
+      field<&BookkeeperImageSpec::pull_policy>("pullPolicy", {.doc = "`imagePullPolicy` of the bookie container.\n"
+                                                                     "In operator mode it is required if you set `imageSpec`.",
+                                                              .operator_default = "Always",
+                                                              .hardened_default = "IfNotPresent",
+                                                              .choices = "Always|Never|IfNotPresent",
+                                                              .zero_is_unset = true}),
   };
   static constexpr Table kTable{"ImageSpec", kFields, "Container image of the bookies."};
   return kTable;
@@ -34,10 +33,8 @@ template <>
 const Table& table_of<BookkeeperImage>() {
   static constexpr Field kFields[] = {
       field<&BookkeeperImage::image_spec>(
-          "imageSpec",
-          {.doc =
-               "Repository and pull policy of the bookie image. If you set `imageSpec`, you must set both `repository` and `pullPolicy`.",
-           .operator_default = "{}"}),
+          "imageSpec", {.doc = "Repository and pull policy of the bookie image. If you set `imageSpec`, you must set `repository`.",
+                        .operator_default = "{}"}),
   };
   static constexpr Table kTable{"BookkeeperImageSpec", kFields,
                                 "Container image of the bookies. Unlike in the other kinds, the settings are nested under `imageSpec`."};
@@ -140,8 +137,8 @@ const Table& table_of<BookkeeperClusterSpec>() {
            .alias = "size"}),
       field<&Spec::max_unavailable_bookkeeper_replicas>(
           "maxUnavailableBookkeeperReplicas",
-          {.doc = "In operator mode, sets `maxUnavailable` of the bookies' PodDisruptionBudget; 0 is treated as 1. Hardened mode ignores "
-                  "this field and always uses 1, because evicting several bookies at once can make data unavailable.",
+          {.doc = "`maxUnavailable` of the bookies' PodDisruptionBudget; 0 is treated as 1. A value above 1 causes a warning, because "
+                  "evicting several bookies at once can make data unavailable.",
            .operator_default = "1",
            .zero_is_unset = true,
            .negative_is_unset = true,
@@ -256,12 +253,10 @@ const Table& table_of<BookkeeperClusterSpec>() {
            .zero_is_unset = true,
            .negative_is_unset = true,
            .omit_zero = true}),
-      field<&Spec::metrics>(
-          "metrics",
-          {.doc = "Enables metrics for the bookies. The provider is `prometheus` or `graphite`; `metrics: {}` selects Prometheus. Do not "
-                  "use `graphite` with the `apache/bookkeeper` image: the image lacks that provider, so the bookies do not start.",
-           .default_note = "metrics are not configured",
-           .extension = true}),
+      field<&Spec::metrics>("metrics", {.doc = "Enables metrics for the bookies. The provider is `prometheus` or `graphite`; `metrics: {}` "
+                                               "selects Prometheus. The `apache/bookkeeper` image does not support `graphite`.",
+                                        .default_note = "metrics are not configured",
+                                        .extension = true}),
       field<&Spec::tls>(
           "tls",
           {.doc = "Enables TLS on the bookies, using a certificate from a Secret. The bookies still accept plaintext connections. You "

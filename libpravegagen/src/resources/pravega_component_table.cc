@@ -48,16 +48,14 @@ const Table& table_of<PravegaSpec>() {
                                    .zero_is_unset = true}),
       field<&Spec::max_unavailable_segment_store_replicas>(
           "maxUnavailableSegmentStoreReplicas",
-          {.doc = "In operator mode, sets `maxUnavailable` of the segment stores' PodDisruptionBudget; 0 is treated as 1. Hardened mode "
-                  "ignores this field and always uses 1.\n"
+          {.doc = "`maxUnavailable` of the segment stores' PodDisruptionBudget; 0 is treated as 1. Keep it below the number of replicas.\n"
                   "In operator mode, if there is only one segment store, it cannot be evicted, which blocks node drains.",
            .operator_default = "1",
            .zero_is_unset = true,
            .negative_is_unset = true}),
       field<&Spec::max_unavailable_controller_replicas>(
           "maxUnavailableControllerReplicas",
-          {.doc = "In operator mode, sets `maxUnavailable` of the controllers' PodDisruptionBudget; 0 is treated as 1. Hardened mode "
-                  "ignores this field and always uses 1.\n"
+          {.doc = "`maxUnavailable` of the controllers' PodDisruptionBudget; 0 is treated as 1. Keep it below the number of replicas.\n"
                   "In operator mode, if there is only one controller, it cannot be evicted, which blocks node drains.",
            .operator_default = "1",
            .zero_is_unset = true,

@@ -260,8 +260,8 @@ const Table& table_of<RenderConfigSpec>() {
                                                          "Ignored in operator mode."}),
       field<&RenderConfigSpec::pod_security>(
           "podSecurity", {.doc = "Pod Security Standards level that the namespace enforces. With `restricted` or `baseline`, the generated "
-                                 "containers run as a non-root user and drop all capabilities. With `privileged`, they run as the image's "
-                                 "default user, which is root for the default images.\n"
+                                 "containers run as a non-root user and drop all capabilities. With `privileged`, they run as root, unless "
+                                 "a custom image sets another default user.\n"
                                  "In operator mode it does not change the manifests.",
                           .hardened_default = "restricted",
                           .choices = "restricted|baseline|privileged"}),

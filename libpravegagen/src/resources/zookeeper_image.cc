@@ -1,6 +1,9 @@
 #include "resources/zookeeper_image.h"
 
 #include <algorithm>
+#include <string>
+
+#include "resources/version.h"
 
 namespace pvg {
 
@@ -9,7 +12,9 @@ bool is_official_zookeeper(std::string_view repository, std::string_view tag) {
   if (repository.ends_with("pravega/zookeeper")) return false;
   const std::string_view version = tag.substr(0, std::min(tag.find('@'), tag.find("-jre-")));
   const bool is_version = !version.empty() && version.find_first_not_of("0123456789.") == std::string_view::npos;
-  if (is_version) return !version.starts_with("0.");
+  const bool is_library = repository == kOfficialZookeeper || repository.ends_with("library/zookeeper");
+  // Vendors tag their builds of pravega/zookeeper with the server's version, which is older than 3.8.
+  if (is_version) return is_library ? !version.starts_with("0.") : !is_version_below(std::string(version) + ".0", "3.8.0");
   return repository == kOfficialZookeeper || repository == "library/zookeeper" || repository == "docker.io/library/zookeeper";
 }
 

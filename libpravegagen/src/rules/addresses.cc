@@ -2,6 +2,7 @@
 #include <string>
 #include <string_view>
 
+#include "resources/ports.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
 #include "text/ascii.h"
@@ -33,7 +34,14 @@ void check_addresses(const std::optional<std::string>& list, PathMaker path, std
     const std::size_t colon = address.find(':');
     const std::string_view number = colon == std::string_view::npos ? std::string_view() : address.substr(colon + 1);
     const bool has_port = !number.empty() && number.find_first_not_of("0123456789") == std::string_view::npos;
-    if (has_port && is_host(address.substr(0, colon))) continue;
+    if (has_port && is_host(address.substr(0, colon))) {
+      if (parse_port(number)) continue;
+      const std::string fixed = yaml_string(concat({address.substr(0, colon), ":", port}));
+      harm(context, Code::bad_address, path(),
+           "the port of " + quoted(address) + " is not between 1 and 65535, so the pods could not connect to it",
+           address == trim(value_or_empty(list)) ? set_hint_at(path(), fixed) : "replace this address with " + fixed);
+      return;
+    }
     std::string hint = "use HOST:PORT with a DNS name or an IPv4 address, and separate several addresses with commas";
     if (is_host(host_in(address)) && address.find(';') == std::string_view::npos) {
       const std::string_view rest = address.substr(address.find(host_in(address)) + host_in(address).size());
@@ -66,6 +74,16 @@ void check_endpoint(const std::optional<std::string>& endpoint, PathMaker path, 
   if (url.empty() || url.find("://") != std::string::npos || url.starts_with('$')) return;
   context.error(Code::bad_address, path(), quoted(url) + " is not a valid URL because it has no scheme",
                 set_hint_at(path(), yaml_string("https://" + url)) + " (or use http://)");
+}
+
+// Pravega cannot select path-style requests, and its AWS SDK puts the bucket in front of every host name that starts with "s3".
+void check_virtual_host(const S3Storage& s3, DecodeContext& context) {
+  const std::string_view host = host_in(value_or_empty(s3.endpoint));
+  if (!host.starts_with("s3") || host.find(".amazonaws.com") != std::string_view::npos) return;
+  const std::string used = concat({value_or_empty(s3.bucket), ".", host});
+  context.warning(Code::bad_address, pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::s3, &S3Storage::endpoint>(),
+                  "this host name starts with \"s3\", so the segment stores connect to " + used + " instead",
+                  "use a host name that does not start with \"s3\", unless " + used + " resolves and the server's certificate covers it");
 }
 
 // init_tier2.sh of the image waits for ever for address and bucket, and prints the address.
@@ -104,6 +122,7 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
     check_bucket(storage.s3->bucket, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::bucket>, context);
     check_prefix(storage.s3->prefix, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::prefix>, context);
     check_endpoint(storage.s3->endpoint, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>, context);
+    check_virtual_host(*storage.s3, context);
     const bool has_keys = option(options_of(resource), "s3.connect.config.access.key").has_value();
     if (!is_set(storage.s3->credentials_secret) && !is_set(storage.s3->role) && !has_keys) {
       context.error(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3>(),

@@ -56,6 +56,8 @@ SigningKey signing_key(const TextMap& options, std::string_view today, std::stri
 
 // ValidateAuthenticationSettings.
 void authentication_options(const PravegaResource& resource, DecodeContext& context) {
+  // The webhook never saw a v1alpha1 resource, which could enable authentication through options alone.
+  if (!resource.document->renames.empty() && !value_or_empty(resource.spec.authentication).enabled.value_or(false)) return;
   const TextMap& options = options_of(resource);
   const bool enabled = value_or_empty(resource.spec.authentication).enabled.value_or(false);
   auto_scale_authentication(options, enabled, context);

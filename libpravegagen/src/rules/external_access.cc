@@ -50,6 +50,9 @@ void disabled_external_access(const PravegaResource& resource, DecodeContext& co
   if (is_set(pravega.segment_store_load_balancer_ip)) {
     ignored(context, pravega_path<&PravegaSpec::segment_store_load_balancer_ip>(), message);
   }
+  if (equal_ignoring_case(value_or_empty(pravega.segment_store_external_traffic_policy), "Cluster")) {
+    ignored(context, pravega_path<&PravegaSpec::segment_store_external_traffic_policy>(), message);
+  }
   if (!value_or_empty(pravega.controller_svc_annotations).empty()) {
     ignored(context, pravega_path<&PravegaSpec::controller_svc_annotations>(), message);
   }

@@ -130,7 +130,19 @@ void supported_ensemble_image(const ZookeeperResource& resource, DecodeContext& 
   const ZookeeperImage& image = value_or_empty(resource.spec.image);
   const std::string& repository = value_or_empty(image.repository);
   const std::string& tag = value_or_empty(image.tag);
-  if (is_official_zookeeper(resource.spec)) {
+  const bool is_official = is_official_zookeeper(resource.spec);
+  const bool is_recognized = repository.empty() || repository == kOfficialZookeeper || repository.ends_with("library/zookeeper") ||
+                             repository.ends_with("pravega/zookeeper") || tag.empty() || tag.find("0.2.") != std::string::npos;
+  if (!is_recognized && !image.distribution) {
+    context.warning(Code::unknown_release, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::repository>(),
+                    std::string("this image is assumed to be a copy of ") +
+                        (is_official ? "the official zookeeper image" : "pravega/zookeeper") +
+                        "; if it has different scripts or directories, the pods do not start",
+                    is_official ? "also set `distribution: official` to confirm this"
+                                : "also set `distribution: pravega` to confirm this; the other value is official");
+  }
+  if (is_official) {
+    if (image.distribution && !tag.starts_with("3.")) return;  // The tag is not a version of ZooKeeper.
     if (!is_version_below(tag.substr(0, tag.find('-')) + ".0", "3.8.0")) return;
     context.error(Code::unsupported_version, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(),
                   "hardened mode requires ZooKeeper 3.8 or later; older versions are end of life", set_hint("tag", kMaintainedZookeeper));
@@ -171,6 +183,13 @@ void image(const BookkeeperResource& resource, DecodeContext& context) {
   const BookkeeperImageSpec& image = value_or_empty(value_or_empty(resource.spec.image).image_spec);
   check_repository(image.repository,
                    &field_path<&BookkeeperClusterSpec::image, &BookkeeperImage::image_spec, &BookkeeperImageSpec::repository>, context);
+  // bookkeeper-operator's CRD requires the policy. A policy with an invalid value has its own error.
+  const Value& written = at(resource.document->root, {"spec", "image", "imageSpec"});
+  if (context.mode() == Mode::operators && written.is_map() && at(written, "pullPolicy").is_null()) {
+    context.error(Code::missing_field,
+                  field_path<&BookkeeperClusterSpec::image, &BookkeeperImage::image_spec, &BookkeeperImageSpec::pull_policy>(),
+                  "this field is required");
+  }
   if (value_or_empty(image.tag).empty()) return;
   context.warning(Code::ignored_value, field_path<&BookkeeperClusterSpec::image, &BookkeeperImage::image_spec, &BookkeeperImageSpec::tag>(),
                   "this tag is ignored because spec.version sets the image tag", "remove this field and use spec.version");

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "catalog/properties.h"
+#include "resources/bookkeeper_image.h"
 #include "rules/rule_tools.h"
 #include "value/quantity.h"
 
@@ -61,6 +62,22 @@ void bookie_metrics(const BookkeeperResource& resource, DecodeContext& context) 
   const FieldPath path = field_path<&BookkeeperClusterSpec::metrics>();
   provider(metrics, path, "statsd", context);
   provider(metrics, path, "influxdb", context);
+}
+
+// Apache's image contains BookKeeper's "server" distribution, whose only metrics providers are Prometheus and OpenTelemetry.
+void missing_provider(const BookkeeperResource& resource, DecodeContext& context) {
+  if (!is_apache_bookkeeper(resource.spec)) return;
+  constexpr std::string_view kOption = "statsProviderClass";
+  constexpr const char* kMessage =
+      "the apache/bookkeeper image does not contain the Codahale metrics provider, which Graphite needs, so the bookies would not start";
+  const std::optional<std::string_view> name = option(value_or_empty(resource.spec.options), kOption);
+  if (name && name->find(".stats.codahale.") != std::string_view::npos) {
+    context.error(Code::unsupported_version, bookkeeper_options_path() / kOption, kMessage,
+                  set_hint(kOption, "org.apache.bookkeeper.stats.prometheus.PrometheusMetricsProvider"));
+  } else if (!name && value_or_empty(resource.spec.metrics).provider == "graphite") {
+    context.error(Code::unsupported_version, field_path<&BookkeeperClusterSpec::metrics, &MetricsSpec::provider>(), kMessage,
+                  "set `provider: prometheus`, or use the pravega/bookkeeper image");
+  }
 }
 
 }  // namespace pvg::rules

@@ -269,12 +269,52 @@ void check_bookie_user(const Program& program, const RunConfig& config, Diagnost
   }
 }
 
+// These fields have no effect in either mode.
+void check_unused_in_both_modes(const RunConfig& config, Diagnostics& diagnostics) {
+  if (config.spec.compat) {
+    report(config, Severity::warning, Code::ignored_value, {"spec", "compat"},
+           "this field is reserved and has no effect, so the manifests can change when you upgrade pravegagen",
+           "remove this field; to keep the manifests unchanged, pin the version of pravegagen", diagnostics);
+  }
+  const SurvivesConfig& survives = value_or_empty(value_or_empty(config.spec.assert_).survives);
+  if (survives.writes && !survives.bookies && !survives.nodes && !survives.zones && !survives.zookeeper_members) {
+    report(config, Severity::warning, Code::ignored_value, {"spec", "assert", "survives", "writes"},
+           "this field has no effect, because no number of failures is asserted", "also set bookies, nodes, zones or zookeeperMembers",
+           diagnostics);
+  }
+}
+
+void check_unused_settings(const RunConfig& config, Diagnostics& diagnostics) {
+  const auto warn = [&](FieldPath path, const char* message, const char* hint) {
+    report(config, Severity::warning, Code::ignored_value, std::move(path), message, hint, diagnostics);
+  };
+  const NetworkPolicyConfig& network = value_or_empty(config.spec.network_policy);
+  if (!value_or_empty(network.api_server).empty() && !network.enabled) {
+    warn({"spec", "networkPolicy", "apiServer"}, "this field has no effect, because no NetworkPolicies are generated",
+         "also set `enabled: true`");
+  }
+  const MonitoringConfig& monitoring = value_or_empty(config.spec.monitoring);
+  if (!value_or_empty(monitoring.labels).empty() && !monitoring.pod_monitor && !monitoring.rules && !monitoring.dashboard) {
+    warn({"spec", "monitoring", "labels"}, "these labels have no effect, because no monitoring objects are generated",
+         "remove this field, or enable podMonitor, rules or dashboard");
+  }
+  if (!config.spec.tool || !config.spec.common_annotations) return;
+  for (const auto& [tool, key] :
+       {std::pair("argocd", "argocd.argoproj.io/sync-wave"), std::pair("kpt", "config.kubernetes.io/depends-on")}) {
+    if (config.spec.tool != tool || !config.spec.common_annotations->contains(key)) continue;
+    report(config, Severity::warning, Code::replaced_value, {"spec", "commonAnnotations", key},
+           "this annotation replaces the generated order of the objects, so all components are updated at the same time",
+           "remove this annotation", diagnostics);
+  }
+}
+
 }  // namespace
 
 void check_ignored_platform(const RunConfig& config, Diagnostics& diagnostics) {
   constexpr std::array<std::string_view, 11> kIgnored = {
       "autoscaling", "certManager", "commonAnnotations", "commonLabels",    "fixedUsers",     "for",
       "images",      "monitoring",  "networkPolicy",     "ownerReferences", "priorityClasses"};
+  check_unused_in_both_modes(config, diagnostics);
   RenderConfigSpec spec = config.spec;
   for (const Field& row : table_of<RenderConfigSpec>().fields) {
     if (std::find(kIgnored.begin(), kIgnored.end(), row.name) == kIgnored.end() || !row.is_set(row.member(&spec))) continue;
@@ -293,6 +333,8 @@ void check_platform(const Program& program, const RunConfig& config, Diagnostics
   check_certificates(program, config, diagnostics);
   check_owners(program, config, diagnostics);
   check_bookie_user(program, config, diagnostics);
+  check_unused_in_both_modes(config, diagnostics);
+  check_unused_settings(config, diagnostics);
 }
 
 }  // namespace pvg

@@ -64,6 +64,11 @@ void check_order(const Quorum& larger, const Quorum& smaller, const Quorum& ack,
                 "reduce this option to " + std::to_string(larger.size) + " or less, or increase " + large);
 }
 
+void check_empty_budget(const std::optional<std::int32_t>& wanted, PathMaker path, DecodeContext& context) {
+  if (wanted.value_or(1) < 1)
+    ignored(context, path(), "this value is ignored: the PodDisruptionBudget always allows at least one eviction");
+}
+
 }  // namespace
 
 // ValidateBookkeperSettings: ensemble >= write quorum >= ack quorum, 3 each by default.
@@ -215,12 +220,25 @@ void idle_segment_stores(const PravegaResource& resource, DecodeContext& context
 }
 
 void budget(const BookkeeperResource& resource, DecodeContext& context) {
-  const auto& wanted = resource.spec.max_unavailable_bookkeeper_replicas;
-  if (!wanted || *wanted == 1) return;
-  context.warning(Code::ignored_value, field_path<&BookkeeperClusterSpec::max_unavailable_bookkeeper_replicas>(),
-                  "this field is ignored in hardened mode: the PodDisruptionBudget allows only one bookie to be evicted at a time, because "
-                  "evicting more can make data unavailable",
-                  "remove this field");
+  check_empty_budget(resource.spec.max_unavailable_bookkeeper_replicas,
+                     &field_path<&BookkeeperClusterSpec::max_unavailable_bookkeeper_replicas>, context);
+  more_than_one_away(resource, context);
+}
+
+void budget(const PravegaResource& resource, DecodeContext& context) {
+  const auto check = [&](const std::optional<std::int32_t>& wanted, std::int32_t replicas, std::string_view servers, PathMaker path) {
+    check_empty_budget(wanted, path, context);
+    if (wanted.value_or(1) <= 1 || *wanted < replicas) return;
+    context.warning(
+        Code::budget_above_quorum, path(),
+        "the PodDisruptionBudget allows all " + std::string(servers) + " to be evicted at the same time, so a node drain can stop Pravega",
+        set_hint_at(path(), std::to_string(std::max(1, replicas - 1))));
+  };
+  const PravegaSpec& pravega = pravega_of(resource);
+  check(pravega.max_unavailable_controller_replicas, pravega.controller_replicas.value_or(2), "controllers",
+        &pravega_path<&PravegaSpec::max_unavailable_controller_replicas>);
+  check(pravega.max_unavailable_segment_store_replicas, pravega.segment_store_replicas.value_or(3), "segment stores",
+        &pravega_path<&PravegaSpec::max_unavailable_segment_store_replicas>);
 }
 
 void ensemble_size(const ZookeeperResource& resource, DecodeContext& context) {

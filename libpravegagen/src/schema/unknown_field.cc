@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "schema/kubernetes_types.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 
@@ -39,6 +40,27 @@ std::string elsewhere(std::string_view name, const Scope& scope) {
   return {};
 }
 
+// The paths at which the pod template overrides in a table, or in a table one level below it, accept a member of a pod's spec.
+void add_template_paths(const Table& table, const FieldPath& path, std::string_view member, int depth, std::vector<std::string>& paths) {
+  for (const Field& row : table.fields) {
+    if (row.facts.kubernetes == "partial PodTemplateSpec") paths.push_back((path / row.name / "spec" / member).text());
+    if (row.type == FieldType::object && depth > 0) add_template_paths(row.table(), path / row.name, member, depth - 1, paths);
+  }
+}
+
+std::string pod_template_hint(std::string_view name, const Scope& scope) {
+  const std::string_view member = name == "sidecars" || name == "extraContainers" ? "containers"
+                                  : name == "extraVolumes"                        ? "volumes"
+                                                                                  : name;
+  if (find_field(*find_kubernetes_type("PodSpec"), member) == nullptr) return {};
+  std::vector<std::string> paths;
+  add_template_paths(scope.table, scope.path.own(), member, 1, paths);
+  // ZooKeeper's `pod` is beside its template.
+  if (paths.empty() && scope.table.name == "PodPolicy" && scope.outer != nullptr)
+    add_template_paths(scope.outer->table, scope.outer->path.own(), member, 0, paths);
+  return paths.empty() ? std::string() : "move this field to " + join(paths, " or ") + " (hardened mode only)";
+}
+
 }  // namespace
 
 std::string unknown_field_hint(std::string_view name, const Scope& scope) {
@@ -46,6 +68,7 @@ std::string unknown_field_hint(std::string_view name, const Scope& scope) {
   if (const std::string_view known = known_mistake(name, scope.table); !known.empty()) return std::string(known);
   if (const Field* row = field_with_alias(name, scope.table)) return suggestion(quoted(row->name));
   if (const std::string other = elsewhere(name, scope); !other.empty()) return suggestion(other);
+  if (std::string hint = pod_template_hint(name, scope); !hint.empty()) return hint;
   std::vector<std::string_view> names;
   for (const Field& row : scope.table.fields) names.push_back(row.name);
   if (const std::string_view near = nearest(name, names); !near.empty()) return suggestion(quoted(near));
