@@ -219,6 +219,35 @@ void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod) 
   placement::require_zone(workload.zone, pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity"));
 }
 
+void inherit_pod_settings(const WorkloadModel& workload, kube::PodTemplate& job) {
+  const PodPassThrough& user = workload.pass_through;
+  Value spec = Value::map({{"affinity", user.affinity},
+                           {"nodeSelector", user.node_selector},
+                           {"securityContext", user.pod_security_context},
+                           {"tolerations", user.tolerations}});
+  const Value& patch = at(workload.pod_patch, "spec");
+  if (patch.is_map()) spec = strategic_merge(std::move(spec), patch, "PodSpec");
+  if (const Value& nodes = at(spec, {"affinity", "nodeAffinity"}); !nodes.empty())
+    job.spec.affinity = Value::map({{"nodeAffinity", nodes}});
+  job.spec.node_selector = at(spec, "nodeSelector");
+  job.spec.tolerations = at(spec, "tolerations");
+  job.spec.security_context = at(spec, "securityContext");
+  // A Job mounts no volumes and runs no server.
+  for (const char* member : {"fsGroup", "fsGroupChangePolicy", "sysctls"}) {
+    if (job.spec.security_context.find(member) != nullptr) job.spec.security_context.erase(member);
+  }
+  const auto inherit = [&](const TextMap& own, std::string_view member, TextMap& to) {
+    for (const auto& [key, text] : own) {
+      if (labels::is_mesh_key(key)) to.set(key, text);
+    }
+    for (const Member& text : members(at(workload.pod_patch, {"metadata", member}))) {
+      if (text.value.is_string() && labels::is_mesh_key(text.key)) to.set(text.key, text.value.string());
+    }
+  };
+  inherit(workload.labels.pod, "labels", job.metadata.labels);
+  inherit(workload.pod_annotations, "annotations", job.metadata.annotations);
+}
+
 kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {
   kube::StatefulSet out;
   out.metadata = metadata(workload.name, workload, workload.labels.object, workload.object_annotations);

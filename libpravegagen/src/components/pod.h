@@ -60,6 +60,9 @@ void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Cont
 // Merges the user's partial template over the generated one, then restricts the result to the workload's zone.
 void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod);
 
+// Gives a Job's pod the service mesh settings, the node selection and the user of the workload's pods.
+void inherit_pod_settings(const WorkloadModel& workload, kube::PodTemplate& job);
+
 // The set around a pod; claim templates are added by the caller.
 [[nodiscard]] kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod);
 

@@ -158,13 +158,13 @@ void raise_numbers(Work& work) {
         *work.about);
 }
 
-// The current API wants all of the image or nothing of it.
+// bookkeeper-operator's CRD requires the repository and the pull policy together.
 void complete_image(Work& work) {
   Value& spec = place(work.bookkeeper, "spec", *work.about);
   const Member* image = find_member(spec, "image");
   if (image == nullptr) return;
   for (const Field& row : table_of<BookkeeperImageSpec>().fields) {
-    if (!row.facts.required) continue;
+    if (row.facts.operator_default.empty()) continue;
     put_new(spec, "image.imageSpec." + std::string(row.name), *image, Value(row.facts.operator_default));
   }
 }

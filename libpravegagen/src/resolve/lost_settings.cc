@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "model/placement.h"
 #include "resources/object_names.h"
@@ -106,6 +107,23 @@ class LostSettings {
       for (const PodField& field : kPodFields) check_overridden(field);
     }
     if (has_anti_affinity && workload_.replicas > 1 && config_.spec.nodes != 1) check_anti_affinity();
+  }
+
+  // A patch replaces envFrom entirely, because the list has no merge key.
+  void check_env_sources(const std::vector<EnvSourceModel>& sources) {
+    const Value::List& containers = items(at(given(kTemplateFields), {"spec", "containers"}));
+    const std::size_t index = main_container(containers);
+    if (index == containers.size() || !at(containers[index], "envFrom").is_list()) return;
+    std::vector<std::string> lost;
+    for (const EnvSourceModel& source : sources) {
+      const std::string_view key = source.source == EnvSourceModel::Source::secret ? "secretRef" : "configMapRef";
+      const auto is_same = [&](const Value& item) { return at(item, key).text_at("name") == source.name; };
+      if (std::ranges::none_of(items(at(containers[index], "envFrom")), is_same))
+        lost.push_back(concat({"{", key, ": {name: ", source.name, "}}"}));
+    }
+    if (lost.empty()) return;
+    warn(Code::replaced_value, path(kTemplateFields) / "spec" / "containers" / index / "envFrom",
+         "this list replaces the generated envFrom, so the server loses its configuration", "start the list with " + join(lost, ", "));
   }
 
   // The user's node selection applies in addition to the zone, so it can exclude every node of the zone.
@@ -308,20 +326,24 @@ void check_common_keys(std::string_view field, TextMap& common, const TextMap& g
 void check_lost_settings(const Model& model, const RunConfig& config, Diagnostics& diagnostics) {
   TextMap labels = value_or_empty(config.spec.common_labels);
   TextMap annotations = value_or_empty(config.spec.common_annotations);
-  const auto check = [&](PodKind kind, const WorkloadModel& workload, const TextMap& variables, bool has_anti_affinity) {
-    LostSettings(kind, workload, config, diagnostics).check(variables, has_anti_affinity);
+  const auto check = [&](PodKind kind, const WorkloadModel& workload, const TextMap& variables, const std::vector<EnvSourceModel>& sources,
+                         bool has_anti_affinity) {
+    LostSettings settings(kind, workload, config, diagnostics);
+    settings.check(variables, has_anti_affinity);
+    settings.check_env_sources(sources);
     check_common_keys("commonLabels", labels, workload.labels.object, config, diagnostics);
   };
-  for (const ZookeeperModel& zookeeper : model.zookeeper) check(PodKind::zookeeper, zookeeper.workload, {}, true);
+  for (const ZookeeperModel& zookeeper : model.zookeeper) check(PodKind::zookeeper, zookeeper.workload, {}, {}, true);
   for (const BookieModel& bookie : model.bookkeeper) {
-    if (!bookie.shares_objects) check(PodKind::bookie, bookie.workload, bookie.config.data, true);
+    if (!bookie.shares_objects) check(PodKind::bookie, bookie.workload, bookie.config.data, bookie.env_from, true);
     LostSettings(PodKind::bookie, bookie.workload, config, diagnostics).check_zone();
   }
   for (const PravegaModel& pravega : model.pravega) {
     const SegmentStoreModel& store = pravega.segment_store;
-    check(PodKind::segment_store, store.workload, store.config.data,
+    check(PodKind::segment_store, store.workload, store.config.data, store.env_from,
           !store.external_services.empty() && store.external_services.front().type == "NodePort");
-    check(PodKind::controller, pravega.controller.workload, pravega.controller.config.data, true);
+    check(PodKind::controller, pravega.controller.workload, pravega.controller.config.data,
+          {{EnvSourceModel::Source::config_map, pravega.controller.config.name, ""}}, true);
     if (store.makes_storage_claim)
       check_common_keys("commonAnnotations", annotations, store.makes_storage_claim->annotations, config, diagnostics);
   }

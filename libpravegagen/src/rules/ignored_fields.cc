@@ -1,6 +1,7 @@
 // Rules for fields that hardened mode does not use, or that replace a generated default. A field that has its default value is not
 // reported, because the operators write their defaults into the resources that users export.
 #include <algorithm>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -56,6 +57,58 @@ void check_unused_authentication(const PravegaResource& resource, DecodeContext&
   check(!value_or_empty(value_or_empty(pravega.plugins).images).empty(), "an authentication plugin", &pravega_path<&PravegaSpec::plugins>);
 }
 
+// A field from which a server property is generated. An option with the name of that property takes precedence.
+struct GeneratedProperty {
+  std::string_view field;  // Its path below the object that contains `options`.
+  std::string_view option;
+  bool is_part = false;  // The field is only a part of the property's value.
+};
+
+constexpr GeneratedProperty kPravegaFieldProperties[] = {
+    {"longtermStorage.azure.container", "azure.container"},
+    {"longtermStorage.azure.endpoint", "azure.endpoint"},
+    {"longtermStorage.azure.prefix", "azure.prefix"},
+    {"longtermStorage.gcp.bucket", "gcp.bucket"},
+    {"longtermStorage.gcp.prefix", "gcp.prefix"},
+    {"longtermStorage.s3.bucket", "s3.bucket"},
+    {"longtermStorage.s3.endpoint", "s3.connect.config.uri"},
+    {"longtermStorage.s3.prefix", "s3.prefix"},
+    {"longtermStorage.s3.region", "s3.connect.config.region"},
+    {"longtermStorage.s3.role", "s3.connect.config.role"},
+    {"metrics.host", "metrics.statsD.connect.host"},
+    {"metrics.host", "metrics.influxDB.connect.uri", true},
+    {"metrics.port", "metrics.statsD.connect.port"},
+    {"metrics.port", "metrics.influxDB.connect.uri", true},
+};
+
+constexpr GeneratedProperty kBookieFieldProperties[] = {
+    {"autoRecovery", "autoRecoveryDaemonEnabled"},
+    {"metrics.host", "codahaleStatsGraphiteEndpoint", true},
+    {"metrics.port", "codahaleStatsGraphiteEndpoint", true},
+    {"metrics.prefix", "codahaleStatsPrefix"},
+};
+
+void check_overridden_fields(std::span<const GeneratedProperty> properties, const TextMap& options, PathMaker options_path,
+                             DecodeContext& context) {
+  for (const GeneratedProperty& property : properties) {
+    const std::optional<std::string_view> used = option(options, property.option);
+    if (!used) continue;
+    std::vector<PathPart> parts = options_path().parts();
+    parts.pop_back();
+    for (const std::string_view key : split(property.field, '.')) parts.emplace_back(std::string(key));
+    const FieldPath path(std::move(parts));
+    const Found found = locate(context.document().root, path);
+    if (!found.whole || found.value->is_null()) continue;
+    const Value& value = *found.value;
+    const bool is_boolean = value.kind() == Kind::boolean;
+    const std::string text = value.is_string() ? value.string() : value.kind() == Kind::integer ? std::to_string(value.integer()) : "";
+    if (is_boolean ? is_true(used) == value.boolean() : property.is_part ? used->find(text) != std::string_view::npos : used == text)
+      continue;
+    context.warning(Code::replaced_value, path, concat({"this value has no effect, because the option ", property.option, " overrides it"}),
+                    "remove either this field or that option");
+  }
+}
+
 }  // namespace
 
 void ignored_fields(const PravegaResource& resource, DecodeContext& context) {
@@ -66,6 +119,12 @@ void ignored_fields(const PravegaResource& resource, DecodeContext& context) {
   check_account_annotations(pravega.segment_store_service_account_annotations, !is_set(pravega.segment_store_service_account_name),
                             &pravega_path<&PravegaSpec::segment_store_service_account_annotations>, context);
   check_unused_authentication(resource, context);
+  check_overridden_fields(kPravegaFieldProperties, options_of(resource), &pravega_options_path, context);
+  if (constexpr std::string_view kLogging = "logback.configurationFile"; option(options_of(resource), kLogging)) {
+    ignored(context, pravega_options_path() / kLogging,
+            "this option is replaced with the path of the generated logging configuration, which keeps secrets out of the logs",
+            "remove this option; to change the log level, use spec.pravega.debugLogging");
+  }
   check_ignored_metrics(pravega.metrics, &pravega_path<&PravegaSpec::metrics>, context);
   // The scripts are init_controller.sh and init_segmentstore.sh in docker/pravega/scripts.
   if (is_set(value_or_empty(pravega.metrics).prefix)) {
@@ -97,6 +156,7 @@ void ignored_fields(const BookkeeperResource& resource, DecodeContext& context) 
   check_account_annotations(spec.service_account_annotations, !is_set(spec.service_account_name),
                             &field_path<&Spec::service_account_annotations>, context);
   check_ignored_metrics(spec.metrics, &field_path<&Spec::metrics>, context);
+  check_overridden_fields(kBookieFieldProperties, value_or_empty(spec.options), &bookkeeper_options_path, context);
   if (is_scraped(spec.metrics) && is_set(spec.metrics->prefix)) {
     ignored(context, field_path<&Spec::metrics, &MetricsSpec::prefix>(), "this prefix has no effect with the prometheus provider");
   }

@@ -42,7 +42,7 @@ CONTEXTS = {
     CONFIG + ".autoscaling.controller": {CONFIG + ".autoscaling.controller": {"min": 2, "max": 3}},
     CONFIG + ".autoscaling.segmentStore": {CONFIG + ".autoscaling.segmentStore": {"min": 3, "max": 4}},
 }
-# The two fields of the bookie image can only be set together.
+# The pull policy of the bookie image can only be set together with the repository.
 IMAGE_SPEC = BK + ".image.imageSpec"
 
 
@@ -245,6 +245,8 @@ def prose_defaults():
         ZK + ".tls": switch("zookeeper", "sslQuorum", context(ZK + ".tls"), no_tls),
         ZK + ".labels": name_labels(render()["zookeeper"]["statefulSet"]["metadata"]["labels"]),
         ZK + ".pod.labels": name_labels(pod("zookeeper")["metadata"]["labels"]),
+        ZK + ".image.distribution": switch("zookeeper", "<configuration", {ZK + ".image": {"repository": "zookeeper", "tag": "3.9.6"}},
+                                           "inferred from the repository and the tag"),
         ZK + ".pod.affinity": stateful_affinity("zookeeper", "server"),
         ZK + ".pod.topologySpreadConstraints": f"{zone_spread()} spread across zones "
                                                f"({zone_spread({CONFIG + '.zones': ['a', 'b', 'c']})} if RenderConfig `zones` is set)",
