@@ -182,6 +182,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
                           OutputFormat format, std::size_t& blockers) {
   CompileResult result;
   Run now = compiled(sources, options, result.diagnostics, 0, new_count);
+  if (format != OutputFormat::html) now.model = {};  // Only the diagram needs the model.
   PreviousState state;
   Stages stages;
   if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
@@ -192,7 +193,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
     conclude(options, result.diagnostics);
     return result;
   }
-  const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
+  std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
   const std::vector<change::Finding> findings = change_findings(state, now, state.after, differences);
   FindingReports reports(sources, options, state, now);
   report_findings(findings, reports, stages, result.diagnostics);
@@ -207,6 +208,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   input.accepted = options.accepted;
   input.before = std::move(state.before);
   input.after = std::move(state.after);
+  input.differences = std::move(differences);
   input.done_jobs = std::move(state.done_jobs);
   if (old == OldState::live) input.state = std::move(state.context);
   input.clusters = cluster_names(now.program);
@@ -223,7 +225,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   if (format == OutputFormat::html) {
-    result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(differences));
+    result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(input.differences));
   } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {

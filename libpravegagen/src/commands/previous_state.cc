@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "compare/object_shapes.h"
 #include "plan/bookie_heirs.h"
 #include "plan/live_state.h"
+#include "plan/restart.h"
 
 namespace pvg {
 
@@ -58,7 +60,10 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
     if (is_fatal) diagnostics.add(problem);
     if (!is_fatal && !state.ignored_error) state.ignored_error = problem;
   }
+  // A comparison needs only the trees and the roles of the old objects.
+  run.model = {};
   state.before = compared_objects(run.graph);
+  for (Node& node : run.graph.nodes) node.object = {};
   state.context = input_config_maps(run);
   for_each_resource(run.program, [&](const auto& resource) {
     const Value& root = resource.document->root;
@@ -90,6 +95,12 @@ PreviousState previous_state(const std::vector<Source>& sources, std::size_t new
     state.before = std::move(live.objects);
     state.context = std::move(live.state);
     state.done_jobs = std::move(live.done_jobs);
+    // An unfinished restart is not a difference. A plan finds it in the context and continues it.
+    for (ComparedObject& object : state.before) {
+      if (Value* annotations = is_workload(object) ? member_at(object.tree, "metadata.annotations") : nullptr) {
+        annotations->erase(kRestartAnnotation);
+      }
+    }
     // With an explicit namespace, no command of a plan depends on kubectl's context.
     for (auto* objects : {&state.before, &state.after, &state.context, &state.done_jobs}) {
       if (!live.namespace_.empty()) set_namespace(live.namespace_, *objects);

@@ -12,7 +12,7 @@
 namespace pvg {
 
 struct PreviousState {
-  Run run;  // The previous input. It is empty for a live state.
+  Run run;  // The previous input, without its model and typed objects. It is empty for a live state.
   std::vector<ComparedObject> before;
   std::vector<ComparedObject> after;
   std::vector<ComparedObject> context;    // See change::Side. For a live state, these are the objects with their status.

@@ -34,7 +34,8 @@ void continue_from(const LiveState& live, Stages& stages) {
       for (Action& action : *actions) {
         const ComparedObject object = object_of(action.step);
         const std::string key = object_key(object);
-        if (!gone.contains(key)) action.step.uid = live.uid_of(object);
+        // An earlier stage can replace a pod, so its UID would be outdated.
+        if (!gone.contains(key) && object.kind != "Pod") action.step.uid = live.uid_of(object);
         if (action.step.operation == Operation::remove || action.step.operation == Operation::orphan) gone.insert(key);
       }
     }

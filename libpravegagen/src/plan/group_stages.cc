@@ -274,6 +274,10 @@ class GroupPlanner {
     } else {
       stage.rollback.clear();
     }
+    if (std::string check = downgrade_check(after, what); !check.empty()) {
+      state_.downgrade_check = std::move(check);
+      if (has_way_back) state_.upgrades.push_back(state_.out.stages.size());
+    }
     state_.out.stages.push_back(std::move(stage));
   }
 

@@ -55,6 +55,8 @@ struct RolloutState {
   std::multimap<std::string, const ComparedObject*> peers = {};  // Rendered and departing StatefulSets, by peer_key (gates.h).
   std::map<const ComparedObject*, Restart> restarts = {};        // By rendered workload.
   std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
+  std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
+  std::string downgrade_check = {};        // The check for the last workload whose version is raised (workload_steps.h).
 };
 
 // Whether the field, or a field below it, differs.

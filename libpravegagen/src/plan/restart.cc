@@ -12,6 +12,7 @@
 #include "plan/gates.h"
 #include "plan/kubectl.h"
 #include "plan/references.h"
+#include "resources/object_names.h"
 #include "schema/value_text.h"
 #include "value/json_writer.h"
 
@@ -144,15 +145,23 @@ class RestartFinder {
   }
 
   // A pod keeps the DNS subdomain that it was created with. After an interrupted plan the StatefulSet is missing or already has the new
-  // serviceName, and only the old headless Service shows that pods can still have the old one.
+  // serviceName. If the live state has no pods, only the old headless Service shows that they can still have the old subdomain.
   [[nodiscard]] bool has_outdated_names(const ComparedObject* before, const ComparedObject& set) const {
     if (set.kind != "StatefulSet") return false;
     if (before != nullptr && governing_service(*before) != governing_service(set)) return true;
     const ComparedObject* service = state_.after.find({"v1", "Service", set.namespace_, std::string(governing_service(set)), nullptr, {}});
+    if (service == nullptr) return false;
+    bool has_pods = false;
+    for (std::int32_t i = 0; i < replicas_of(set).value_or(1) && !input_.state.empty(); ++i) {
+      const ComparedObject* pod = state_.live.find({"v1", "Pod", set.namespace_, names::pod(set.name, i), nullptr, {}});
+      const std::string_view subdomain = pod == nullptr ? std::string_view() : at(pod->tree, "spec").text_at("subdomain");
+      if (!subdomain.empty() && subdomain != service->name) return true;
+      has_pods = has_pods || !subdomain.empty();
+    }
     const bool can_have_pods = state_.live.find(set) != nullptr || state_.live.pods_with_claims(set, 0) > 0;
-    return service != nullptr && can_have_pods && std::ranges::any_of(deleted_services_, [&](const ComparedObject* old) {
-             return old->namespace_ == set.namespace_ && at(old->tree, {"spec", "selector"}) == at(service->tree, {"spec", "selector"});
-           });
+    return !has_pods && can_have_pods && std::ranges::any_of(deleted_services_, [&](const ComparedObject* old) {
+      return old->namespace_ == set.namespace_ && at(old->tree, {"spec", "selector"}) == at(service->tree, {"spec", "selector"});
+    });
   }
 
   const RolloutInput& input_;

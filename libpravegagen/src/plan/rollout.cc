@@ -1,7 +1,6 @@
 #include "plan/rollout.h"
 
 #include <algorithm>
-#include <deque>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -10,7 +9,6 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
-#include "compare/server_defaults.h"
 #include "compare/workload_change.h"
 #include "plan/bookie_heirs.h"
 #include "plan/bookie_removal.h"
@@ -39,11 +37,16 @@ Component stage_component(const Node& node) {
   return node.component == Component::pravega ? Component::segment_store : node.component;
 }
 
-// Returns a copy as the API server would store it. An unfinished restart is not a difference, because restart.h continues it.
-ComparedObject with_server_defaults(ComparedObject object) {
-  if (Value* annotations = member_at(object.tree, "metadata.annotations")) annotations->erase(kRestartAnnotation);
-  fill_server_defaults(object.tree);
-  return object;
+// A running pod whose references are not those of a StatefulSet or Deployment, and which no plan has started.
+bool is_independent_pod(const ComparedObject& object) {
+  if (object.kind != "Pod") return false;
+  const std::string_view phase = at(object.tree, "status").text_at("phase");
+  const auto is_from_workload = [](const Value& owner) {
+    return owner.text_at("kind") == "StatefulSet" || owner.text_at("kind") == "ReplicaSet";
+  };
+  return phase != "Succeeded" && phase != "Failed" &&
+         at(object.tree, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") != "pravegagen" &&
+         std::ranges::none_of(items(at(object.tree, {"metadata", "ownerReferences"})), is_from_workload);
 }
 
 class RolloutPlanner {
@@ -77,24 +80,24 @@ class RolloutPlanner {
     add_turn(Component::zookeeper, true);
     add_cleanup();
     finish_restarts(input_, state_);
+    guard_rollbacks();
     continue_from(state_.live, state_.out);
     return std::move(state_.out);
   }
 
  private:
-  // The copies with defaults are made for one object at a time, because all of them together would double the memory of a plan.
   void sort_out() {
-    for (const ComparedObject& after : input_.after) {
-      if (is_workload(after)) workloads_.push_back(&after);
-      const ComparedObject* before = state_.before.find(after);
-      if (before != nullptr && before->tree == after.tree) continue;
-      ObjectDifference difference{ChangeKind::added, after, {}, {}};
-      if (before != nullptr) {
-        difference = object_difference(with_server_defaults(*before), with_server_defaults(after));
-        if (difference.fields.empty()) continue;
-        difference.object.tree = before->tree;
+    for (const ComparedObject& object : input_.after) {
+      if (is_workload(object)) workloads_.push_back(&object);
+    }
+    for (const ObjectDifference& difference : input_.differences) {
+      const ComparedObject* before = state_.before.find(difference.object);
+      if (difference.kind == ChangeKind::removed) {
+        state_.gone.push_back(before);
+        continue;
       }
-      Change change{&differences_.emplace_back(std::move(difference)), before, &after};
+      const ComparedObject& after = *state_.after.find(difference.object);
+      Change change{&difference, before, &after};
       if (before != nullptr && is_workload(after)) change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
       state_.changes.emplace(&after, change);
       Group& group = group_of(*after.node);
@@ -103,9 +106,6 @@ class RolloutPlanner {
       } else {
         (is_workload(after) ? group.workloads : group.supports).push_back(change);
       }
-    }
-    for (const ComparedObject& before : input_.before) {
-      if (state_.after.find(before) == nullptr) state_.gone.push_back(&before);
     }
     // The other zones wait for a stalled one, so that one gets the change first.
     for (Group& group : groups_) {
@@ -141,6 +141,15 @@ class RolloutPlanner {
     for (const ComparedObject* ensemble : workloads) finish_members(*ensemble);
   }
 
+  // If an upgrade fails, its earlier stages are rolled back too. After its last stage has succeeded, a rollback would be a downgrade.
+  void guard_rollbacks() {
+    for (const std::size_t index : state_.upgrades) {
+      Action& first = state_.out.stages[index].rollback.front();
+      if (first.shown.empty() && first.manifests.empty()) first.shown = first.command;
+      first.command.insert(0, state_.downgrade_check + "\n");
+    }
+  }
+
   void remove_bookies() {
     std::vector<Stage>& stages = state_.out.stages;
     for (const BookieRemoval& removal : state_.removals) {
@@ -174,7 +183,7 @@ class RolloutPlanner {
       for (const ComparedObject& object : *objects) users.push_back(&object);
     }
     for (const ComparedObject& object : input_.state) {
-      if (is_workload(object) && state_.before.find(object) == nullptr) users.push_back(&object);
+      if ((is_workload(object) && state_.before.find(object) == nullptr) || is_independent_pod(object)) users.push_back(&object);
     }
     std::erase_if(state_.gone, [&](const ComparedObject* object) {
       if (is_still_wanted(*object)) return false;
@@ -320,7 +329,6 @@ class RolloutPlanner {
 
   const RolloutInput& input_;
   RolloutState state_;
-  std::deque<ObjectDifference> differences_;
   std::vector<const ComparedObject*> workloads_;                    // All rendered workloads.
   std::set<const ComparedObject*> delayed_;                         // The workloads that follow their clients.
   std::set<std::pair<std::string_view, std::string_view>> wanted_;  // the new resources, by kind and name

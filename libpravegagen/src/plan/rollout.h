@@ -13,14 +13,15 @@
 namespace pvg {
 
 struct RolloutInput {
-  std::vector<ComparedObject> before;     // as written, or as a cluster has them without what servers add
-  std::vector<ComparedObject> after;      // rendered, in the order of their application
-  std::vector<ComparedObject> done_jobs;  // rendered too; they were there once, and are not missed
-  std::vector<ComparedObject> state;      // what a cluster has, as it is (live_state.h)
-  std::vector<ClusterName> clusters;      // of the new resources, and those that they replace (bookie_heirs.h)
-  std::vector<std::string> restart;       // The values of --restart.
-  std::vector<std::string> replace;       // The values of --replace.
-  std::vector<std::string> accepted;      // The values of --accept.
+  std::vector<ComparedObject> before;         // as written, or as a cluster has them without what servers add
+  std::vector<ComparedObject> after;          // rendered, in the order of their application
+  std::vector<ComparedObject> done_jobs;      // rendered too; they were there once, and are not missed
+  std::vector<ComparedObject> state;          // what a cluster has, as it is (live_state.h)
+  std::vector<ClusterName> clusters;          // of the new resources, and those that they replace (bookie_heirs.h)
+  std::vector<ObjectDifference> differences;  // Between `before` and `after`, with the API server's defaults filled in.
+  std::vector<std::string> restart;           // The values of --restart.
+  std::vector<std::string> replace;           // The values of --replace.
+  std::vector<std::string> accepted;          // The values of --accept.
 };
 
 [[nodiscard]] Stages rollout(const RolloutInput& input);

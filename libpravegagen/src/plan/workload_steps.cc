@@ -5,6 +5,7 @@
 #include "compare/object_shapes.h"
 #include "graph/images.h"
 #include "model/scripts.h"
+#include "model/shell_template.h"
 #include "model/zookeeper_ports.h"
 #include "plan/kubectl.h"
 #include "resources/object_names.h"
@@ -15,17 +16,23 @@ namespace pvg {
 
 namespace {
 
-// "Upgrade SUBJECT: pravega/pravega:0.12.0 -> 0.13.0". Versions of different repositories cannot be compared.
-std::string image_title(const std::string& subject, const WorkloadChange& what) {
-  const ImageName before = parse_image(what.image_before);
-  const ImageName after = parse_image(what.image_after);
+enum class VersionStep : std::uint8_t { unknown, up, down };
+
+// Versions of different repositories cannot be compared.
+VersionStep version_step(const ImageName& before, const ImageName& after) {
   const bool is_same_repository = before.registry == after.registry && before.repository == after.repository;
   const std::optional<std::string> old_version = normalize_version(before.tag);
   const std::optional<std::string> new_version = normalize_version(after.tag);
-  if (!is_same_repository || !old_version || !new_version || *old_version == *new_version) {
-    return concat({"Change the image of ", subject, ": ", what.image_before, " -> ", what.image_after});
-  }
-  return concat({is_version_below(*new_version, *old_version) ? "Roll back " : "Upgrade ", subject, ": ", what.image_before, " -> ",
+  if (!is_same_repository || !old_version || !new_version || *old_version == *new_version) return VersionStep::unknown;
+  return is_version_below(*new_version, *old_version) ? VersionStep::down : VersionStep::up;
+}
+
+// "Upgrade SUBJECT: pravega/pravega:0.12.0 -> 0.13.0".
+std::string image_title(const std::string& subject, const WorkloadChange& what) {
+  const ImageName after = parse_image(what.image_after);
+  const VersionStep step = version_step(parse_image(what.image_before), after);
+  if (step == VersionStep::unknown) return concat({"Change the image of ", subject, ": ", what.image_before, " -> ", what.image_after});
+  return concat({step == VersionStep::down ? "Roll back " : "Upgrade ", subject, ": ", what.image_before, " -> ",
                  after.digest.empty() ? after.tag : what.image_after});
 }
 
@@ -47,6 +54,20 @@ std::string change_title(const std::string& subject, const WorkloadChange& what,
   }
   if (parts.empty()) return "Update the workload settings of " + subject;
   return (what.image_after.empty() ? "Update " + subject + ": " : "") + join(parts, ", ");
+}
+
+std::string downgrade_check(const ComparedObject& workload, const WorkloadChange& what) {
+  constexpr std::string_view kScript =
+#include "shell/rollout-check-downgrade.sh.inc"
+      ;
+  if (what.image_after.empty()) return {};
+  const ImageName before = parse_image(what.image_before);
+  ImageName after = before;  // Only the tags count, because an upgrade can also move to another repository.
+  after.tag = parse_image(what.image_after).tag;
+  if (version_step(before, after) != VersionStep::up) return {};
+  return shell_command(kScript, {{"__KUBECTL__", kubectl::command(workload.namespace_, {})},
+                                 {"__NAME__", scripts::quoted(kubectl::name_of(workload))},
+                                 {"__IMAGE__", scripts::quoted(what.image_after)}});
 }
 
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {

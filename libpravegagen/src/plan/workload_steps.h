@@ -15,6 +15,8 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 
 // The title of a stage that changes a workload. The subject is the result of group_title.
 [[nodiscard]] std::string change_title(const std::string& subject, const WorkloadChange& what, bool is_stepwise);
+// Returns shell commands that fail once the upgrade of the workload is complete. They are empty if the change is not an upgrade.
+[[nodiscard]] std::string downgrade_check(const ComparedObject& workload, const WorkloadChange& what);
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
 void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.
