@@ -212,15 +212,44 @@ class Walk {
   ObjectDifference& out_;
 };
 
+// Makes `value` share the memory of the parts that are identical in `similar`, including their order and their source spans. Returns
+// whether the two values are identical.
+bool share_identical(Value& value, const Value& similar) {
+  bool is_identical = value.kind() == similar.kind() && value.span() == similar.span();
+  if (value.is_list() && similar.is_list()) {
+    is_identical = is_identical && value.items().size() == similar.items().size();
+    for (std::size_t i = 0; i < std::min(value.items().size(), similar.items().size()); ++i) {
+      is_identical = share_identical(value.items()[i], similar.items()[i]) && is_identical;
+    }
+  } else if (value.is_map() && similar.is_map()) {
+    is_identical = is_identical && value.members().size() == similar.members().size();
+    std::size_t i = 0;
+    for (Member& member : value.members()) {
+      const bool is_aligned = i < similar.members().size() && similar.members()[i].key == member.key;
+      const Value& other = is_aligned ? similar.members()[i].value : at(similar, member.key);
+      is_identical = share_identical(member.value, other) && is_aligned && is_identical;
+      ++i;
+    }
+  } else {
+    return is_identical && value == similar;
+  }
+  if (is_identical) value = similar;
+  return is_identical;
+}
+
 }  // namespace
 
 std::vector<ComparedObject> compared_objects(const Graph& graph) {
   std::vector<ComparedObject> out;
   out.reserve(graph.nodes.size());
+  std::map<std::pair<Component, Role>, Value> previous;  // Objects with the same role are mostly identical in different clusters.
   for (const Node& node : graph.nodes) {
     const kube::ObjectMeta& meta = kube::metadata(node.object);
     out.push_back({std::string(kube::api_version(node.object)), std::string(kube::kind(node.object)), meta.namespace_, meta.name, &node,
                    tree_of(node)});
+    Value& similar = previous[{node.component, node.role}];
+    share_identical(out.back().tree, similar);
+    similar = out.back().tree;
   }
   return out;
 }
