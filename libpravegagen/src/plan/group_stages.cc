@@ -102,7 +102,7 @@ class GroupPlanner {
       state_.out.stages.push_back(std::move(first));
       return;
     }
-    const bool expands = has_more_directories(group);
+    const bool expands = has_more_directories(group) || continues_expansion(group, state_);
     if (expands) allow_expansion(group, first);
     for (const Change& workload : group.workloads) {
       Stage stage = std::move(first);
@@ -415,6 +415,15 @@ bool changes_field(const ObjectDifference& difference, std::string_view top) {
 
 std::string group_title(Component component, const Document& origin) {
   return concat({"the ", component_title(component), " of \"", metadata_text(origin.root, "name"), "\""});
+}
+
+bool continues_expansion(const Group& group, const RolloutState& state) {
+  const auto allows = [](const ComparedObject* config) {
+    return config != nullptr && at(config->tree, "data").text_at("BK_allowStorageExpansion") == "true";
+  };
+  return std::ranges::any_of(group.supports, [&](const Change& change) {
+    return is_bookie_config(*change.after) && allows(state.live.find(*change.after)) && !allows(change.after);
+  });
 }
 
 void add_group(const Group& group, RolloutState& state) { GroupPlanner(state).add_group(group); }

@@ -64,6 +64,9 @@ struct RolloutState {
 
 [[nodiscard]] std::string group_title(Component component, const Document& origin);  // the bookies of "bk"
 
+// Whether an interrupted plan has left BK_allowStorageExpansion enabled. It must remain enabled until all bookies have restarted.
+[[nodiscard]] bool continues_expansion(const Group& group, const RolloutState& state);
+
 void add_group(const Group& group, RolloutState& state);
 // Of so many members that there were.
 void add_left_claims(const ComparedObject& ensemble, std::int64_t members, RolloutState& state);

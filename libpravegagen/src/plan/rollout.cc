@@ -124,10 +124,11 @@ class RolloutPlanner {
   void add_turn(Component component, bool follows_clients) {
     for (const Group& group : groups_) {
       if (group.component != component || group.follows_clients != follows_clients) continue;
-      const std::string key = group.workloads.empty() ? std::string() : peer_key(*group.workloads.front().after);
       // A zone in the middle of a rollout can have all of its pods ready for a moment, so it finishes before another zone starts.
-      for (auto [peer, end] = state_.peers.equal_range(key); peer != end; ++peer) {
-        if (state_.after.find(*peer->second) != nullptr && state_.live.is_between_revisions(*peer->second)) finish_rollout(*peer->second);
+      if (component == Component::bookie && (!group.workloads.empty() || continues_expansion(group, state_))) {
+        for (const ComparedObject* set : state_.made_of.at(group.origin)) {
+          if (is_workload(*set) && state_.live.is_between_revisions(*set)) finish_rollout(*set);
+        }
       }
       add_group(group, state_);
     }
