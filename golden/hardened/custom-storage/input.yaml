@@ -9,5 +9,5 @@ spec:
     options: {myfs.root: /a, myfs.user: pravega, controller.retention.bucket.count: "8"}
     longtermStorage:
       custom:
-        env: {TIER2_STORAGE: MYFS, ZK_URL: "other:2181", JAVA_OPTS: -Xmx8g}
+        env: {TIER2_STORAGE: MYFS, ZK_URL: "other:2181", JAVA_OPTS: -Xmx1g}
         options: {myfs.root: /b, myfs.user: pravega}

@@ -78,7 +78,7 @@ std::optional<PropertyReason> image_reason(const Property& property, const Prope
   constexpr std::string_view kImage = "the image's entrypoint script";
   const auto when = [&](bool condition) { return condition ? std::optional(overridden(property, kImage)) : std::nullopt; };
   switch (property.effect) {
-    case Effect::image: return when(true);
+    case Effect::image: return when(!around.apache_image || !property.key().starts_with("tls"));
     case Effect::image_with_ecs: return when(around.ecs);
     case Effect::image_with_hdfs: return when(around.hdfs);
     case Effect::image_with_filesystem: return when(around.filesystem);

@@ -20,8 +20,9 @@ struct PropertySurroundings {
   bool ecs = false;
   bool hdfs = false;
   bool custom = false;
-  bool outside = false;  // segment stores are reached from outside
-  bool http = false;     // a bookie serves HTTP
+  bool outside = false;       // segment stores are reached from outside
+  bool http = false;          // a bookie serves HTTP
+  bool apache_image = false;  // The bookie's start script does not override the TLS properties.
 };
 
 struct PropertyReason {

@@ -1,12 +1,14 @@
 #include "commands/compile.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 
 #include "commands/overlay.h"
 #include "components/components.h"
 #include "components/finish.h"
+#include "effective/server_rules.h"
 #include "graph/audit.h"
 #include "graph/images.h"
 #include "program/defaults.h"
@@ -113,6 +115,7 @@ void decode(const std::vector<Source>& sources, const CompileOptions& options, R
   run.config = read_render_config(sources, run.documents, diagnostics);
   run.mode = mode_of(options, run.config.spec);
   run.platform = resolve_platform(run.config.spec);
+  run.is_running = options.runs;
   run.overlay = options.overlay;
   run.overlays = options.overlays;
   std::optional<KubernetesVersion> server;
@@ -150,6 +153,62 @@ Owners owners_of_claims(const Run& run) {
     owners[resource.document].blocks_deletion = resource.spec.block_owner_deletion.value_or(true);
   }
   return owners;
+}
+
+void check_rendered_servers(const Run& run, const Graph& graph, const Graph* before_overlays, Diagnostics& diagnostics) {
+  std::vector<std::string> overlays = run.config.spec.overlays.value_or(TextList());
+  const Document* config = overlays.empty() ? nullptr : run.config.document;
+  overlays.insert(overlays.end(), run.overlays.begin(), run.overlays.end());
+  effective::check_server_rules({run.program, run.mode, run.platform.nodes == 1, std::move(overlays), config, diagnostics}, graph,
+                                before_overlays);
+}
+
+// Errors about the meaning of valid fields, about properties and about references (PVG1501 to PVG1799) leave objects that can be built.
+bool prevents_building(const Diagnostic& one) {
+  const bool is_about_meaning = one.code >= Code::memory_sizes && static_cast<int>(one.code) < 1800 && one.code != Code::rack_zones;
+  return one.severity == Severity::error && !is_about_meaning && one.code != Code::unknown_field;
+}
+
+// The start offsets of the errors in one source, in ascending order.
+using ErrorOffsets = std::vector<std::uint32_t>;
+
+bool has_error_in(Span span, const ErrorOffsets& errors) {
+  const auto first = std::ranges::lower_bound(errors, span.begin);
+  return first != errors.end() && *first < span.end;
+}
+
+// Removes the innermost members that contain an error, and returns whether there were any. A list is removed entirely, so that no item
+// changes its index.
+bool remove_invalid_members(Value& value, const ErrorOffsets& errors) {
+  if (!value.is_map()) return false;
+  Value::Map kept;
+  bool is_changed = false;
+  for (const Member& member : std::as_const(value).members()) {
+    Member copy = member;
+    const bool is_invalid = has_error_in(member.key_span, errors) || has_error_in(member.value.span(), errors);
+    if (!is_invalid || remove_invalid_members(copy.value, errors)) kept.push_back(std::move(copy));
+    is_changed = is_changed || is_invalid;
+  }
+  value.members() = std::move(kept);
+  return is_changed;
+}
+
+// Removes the invalid fields of each spec. A document whose error is elsewhere is removed entirely.
+std::vector<Document> without_errors(const std::vector<Document>& documents, const Diagnostics& diagnostics, bool removes_fields) {
+  std::map<std::uint32_t, ErrorOffsets> by_source;
+  for (const Diagnostic& one : diagnostics.all()) {
+    if (prevents_building(one) && one.location) by_source[one.location->source].push_back(one.location->span.begin);
+  }
+  for (auto& entry : by_source) std::ranges::sort(entry.second);
+  std::vector<Document> out;
+  for (Document document : documents) {
+    const ErrorOffsets& errors = by_source[document.source];
+    Value* spec = document.root.find("spec");
+    if (!has_error_in(document.root.span(), errors) || (removes_fields && spec != nullptr && remove_invalid_members(*spec, errors))) {
+      out.push_back(std::move(document));
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -194,6 +253,28 @@ void complete(const std::vector<Source>& sources, const CompileOptions& options,
   }
   check_monitoring(run.program, run.config.spec, run.mode, diagnostics);
   for_each_resource(run.program, [&](auto& resource) { apply_defaults(resource, run.mode); });
+  if (!is_readable(diagnostics)) check_servers_only(sources, options, run, diagnostics);
+}
+
+void check_servers_only(const std::vector<Source>& sources, const CompileOptions& options, const Run& run, Diagnostics& diagnostics) {
+  if (options.runs) return;
+  CompileOptions lenient = options;
+  lenient.mode = run.mode;
+  lenient.runs = true;
+  // Removing a field can cause another error. The last attempt removes whole documents.
+  constexpr int kAttempts = 5;
+  std::vector<Document> documents = run.documents;
+  for (int attempt = 1; attempt <= kAttempts && !documents.empty(); ++attempt) {
+    Diagnostics problems;
+    Run rest = read_again(std::move(documents), sources, lenient, problems);
+    complete(sources, lenient, rest, problems);
+    if (std::ranges::none_of(problems.all(), prevents_building)) {
+      rest.platform.network_policies = false;  // They need valid addresses, and do not affect the servers.
+      rest.model = resolve(rest.program, rest.links, rest.platform, rest.mode);
+      return check_rendered_servers(rest, build_graph(rest.model), nullptr, diagnostics);
+    }
+    documents = without_errors(rest.documents, problems, attempt + 1 < kAttempts);
+  }
 }
 
 void compile(Run& run, Diagnostics& diagnostics) {
@@ -204,7 +285,10 @@ void compile(Run& run, Diagnostics& diagnostics) {
   } else {
     finish(run.platform, run.config.spec.owner_references.value_or(false) ? owners_of(run) : Owners(), foundations_of(run), run.graph);
   }
+  const bool has_overlays = !run.overlays.empty() || run.config.spec.overlays;
+  const Graph before_overlays = has_overlays && !run.is_running ? run.graph : Graph();
   apply_overlays(run, diagnostics);
+  if (!run.is_running) check_rendered_servers(run, run.graph, has_overlays ? &before_overlays : nullptr, diagnostics);
   audit(run.graph, run.mode, diagnostics);
   if (run.mode == Mode::hardened) check_pinned(run.config, run.graph, diagnostics);
   order(run.graph);

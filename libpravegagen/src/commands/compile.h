@@ -24,6 +24,7 @@ struct Run {
   RunConfig config;
   Platform platform;
   Mode mode = Mode::operators;
+  bool is_running = false;  // CompileOptions::runs. The server rules do not apply to the old side of a comparison.
   OverlayFunction overlay;
   std::vector<std::string> overlays;
   Program program;  // points into the documents
@@ -51,6 +52,10 @@ void complete(const std::vector<Source>& sources, const CompileOptions& options,
 
 // Readable specs to objects in the order of their application.
 void compile(Run& run, Diagnostics& diagnostics);
+
+// Runs only the server rules, on a complete run that is not compiled. It ignores the fields that have an error, so that the problems of the
+// other fields are reported in the same run.
+void check_servers_only(const std::vector<Source>& sources, const CompileOptions& options, const Run& run, Diagnostics& diagnostics);
 
 // All of these passes, as far as they can go. The graph is only of use when there was no error.
 [[nodiscard]] Run compiled(const std::vector<Source>& sources, const CompileOptions& options, Diagnostics& diagnostics,

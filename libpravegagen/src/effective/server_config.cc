@@ -146,7 +146,9 @@ void describe_bookie(const Value& workload, std::string_view namespace_, ServerC
       ledger_path_of(variable_or(server, "PRAVEGA_PATH", "pravega"), variable_or(server, "PRAVEGA_CLUSTER_NAME", kImageClusterName),
                      variable_or(server, "BK_CLUSTER_NAME", "bookkeeper"));
   if (const Setting* address = server.property("advertisedAddress")) server.published_address = *address;
-  server.tls = !server.text("tlsProviderFactoryClass").empty();
+  // The catalog lists a default for this property, but a bookie enables TLS only if it is set.
+  const Setting* factory = server.property("tlsProviderFactoryClass");
+  server.tls = factory != nullptr && (!factory->known || !factory->value.empty());
   server.zookeeper_tls = equal_ignoring_case(server.system_property("zookeeper.client.secure"), "true");
 }
 

@@ -287,10 +287,12 @@ class StartScript {
     for (const std::string_view name : {"BOOKIE_GC_LOGGING_OPTS", "BOOKIE_PERF_OPTS", "BOOKIE_EXTRA_OPTS"})
       add_options(name, Splitting::words);
     add_options("_JAVA_OPTIONS", Splitting::quotes);
-    // A bookie reads system properties only on request, and its configuration file overrides them.
-    const bool reads_options = std::ranges::any_of(
-        server_.jvm_options, [](const Setting& option) { return option.name == "org.apache.bookkeeper.conf.readsystemproperties"; });
-    if (reads_options) put_options_from(0);
+    put_options_from(0);
+    if (!reads_system_properties(server_)) {
+      for (Setting& property : std::exchange(server_.properties, {})) {
+        if (property.found && property.found.property->reader == PropertyReader::server) server_.overridden.push_back(std::move(property));
+      }
+    }
     constexpr std::string_view kPrefix = "BK_";
     for (const Setting& variable : server_.environment) {
       if (!variable.name.starts_with(kPrefix) || variable.name[kPrefix.size()] < 'a') continue;
@@ -349,6 +351,10 @@ class StartScript {
 };
 
 }  // namespace
+
+bool reads_system_properties(const ServerConfig& bookie) {
+  return std::ranges::count(bookie.jvm_options, "org.apache.bookkeeper.conf.readsystemproperties", &Setting::name) > 0;
+}
 
 void run_start_script(ServerConfig& server, const FindObject& find) { StartScript(server, find).run(); }
 

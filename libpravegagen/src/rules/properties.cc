@@ -1,6 +1,5 @@
-// Rules about the servers' own properties: the options of PravegaCluster and BookkeeperCluster, what ZookeeperCluster
-// adds to its configuration, and properties among JVM options. What a property is like is the catalogue's; what the
-// operators' own rules say of an option (options.cc and its like) is not said again.
+// Rules about how the input spells and places the servers' properties: unknown, misplaced or repeated names, and names without an effect.
+// The values are checked on the effective configuration (effective/property_rules.cc).
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -14,18 +13,27 @@
 #include "catalog/property_names.h"
 #include "catalog/property_value.h"
 #include "resources/bookkeeper_image.h"
-#include "resources/memory.h"
-#include "resources/ports.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
-#include "rules/property_setting.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
-#include "value/quantity.h"
 
 namespace pvg::rules {
 
 namespace {
+
+// An entry of a map, or an item -Dname=value of a list.
+struct Setting {
+  std::string_view name;
+  std::string_view value;
+  PathMaker owner;
+  std::optional<std::size_t> index;
+  bool secret = false;
+
+  [[nodiscard]] FieldPath path() const { return index ? owner() / *index : owner() / name; }
+  // An item of a list has no key.
+  [[nodiscard]] Point key_point() const { return index ? Point::value : Point::key; }
+};
 
 // What all settings of one place have around them.
 struct Home {
@@ -36,9 +44,8 @@ struct Home {
   bool moves_secrets = false;        // they are kept out of the ConfigMap, and another rule says so
   bool expects_keys = false;         // signing keys are wanted here, and another rule says what that means
   std::string_view secret_hint = {};
-  std::size_t suggestions = 20;    // how many more may be looked for
-  std::vector<SetProperty> given;  // what has an effect, of all places
-  std::vector<TextList> lists;     // JVM options, each on its own
+  std::size_t suggestions = 20;  // how many more may be looked for
+  std::vector<TextList> lists;   // JVM options, each on its own
 
   // What the items -Dname=value of a list set.
   std::vector<Setting> settings_in(const TextList& list, PathMaker owner) {
@@ -57,13 +64,9 @@ struct Home {
 };
 
 // A name that sounds like a secret's is treated like one, whatever the catalogue says.
-[[gnu::cold]] void report(const Setting& setting, Severity severity, Code code, std::string message, std::string hint, Point point,
-                          DecodeContext& context) {
-  context.report(severity, code, setting.path(), std::move(message), std::move(hint), point, setting.secret || is_secret_key(setting.name));
-}
-
 [[gnu::cold]] void warn(const Setting& setting, Code code, std::string message, std::string hint, Point point, DecodeContext& context) {
-  report(setting, Severity::warning, code, std::move(message), std::move(hint), point, context);
+  context.report(Severity::warning, code, setting.path(), std::move(message), std::move(hint), point,
+                 setting.secret || is_secret_key(setting.name));
 }
 
 // Variables that the images' scripts read are written among the options as well.
@@ -100,28 +103,6 @@ void unknown(Setting setting, Home& home, DecodeContext& context) {
        meant.hint.empty() ? "remove this option" : meant.hint, setting.key_point(), context);
 }
 
-// Values that other rules speak of: the port, which the Services follow; the quorums and the cache's size, which the
-// webhook reads.
-bool is_said_elsewhere(const Setting& setting, const PropertyProblem& problem, Mode mode) {
-  constexpr std::array<std::string_view, 3> kQuorums = {"bookkeeper.ensemble.size", "bookkeeper.write.quorum.size",
-                                                        "bookkeeper.ack.quorum.size"};
-  const bool unread = problem.code == Code::property_type && !setting.value.empty();
-  if (setting.name == kSegmentStorePortOption) return true;
-  if (setting.name == "bookkeeper.write.quorum.racks.minimumCount.enable") return !setting.value.empty();
-  if (setting.name == "pravegaservice.cache.size.max") {
-    return (setting.value.empty() && mode == Mode::operators) || (unread && !Quantity::parse(setting.value));
-  }
-  return unread && std::find(kQuorums.begin(), kQuorums.end(), setting.name) != kQuorums.end();
-}
-
-void value(const Setting& setting, const Property& property, DecodeContext& context) {
-  if (property.needs().starts_with(kTyped)) return;
-  const std::optional<PropertyProblem> problem = property_value_problem(property, setting.value);
-  const bool may_be_said = !setting.index && property.product == Product::pravega;
-  if (!problem || (may_be_said && is_said_elsewhere(setting, *problem, context.mode()))) return;
-  report_value(setting, *problem, context);
-}
-
 // TypedProperties.tryGet of Pravega looks for the older spelling first. What is in a list and among the options comes
 // to the same line, which is sorted: the last one wins. Secrets may be taken out of that line.
 void spelled_twice(const Setting& setting, const FoundProperty& found, const Home& home, DecodeContext& context) {
@@ -148,36 +129,6 @@ void spelled_twice(const Setting& setting, const FoundProperty& found, const Hom
   }
 }
 
-struct Risk {
-  std::string_view name;
-  std::string_view value;  // the value that is one; "true" for every spelling of it
-  std::string_view message;
-  bool loses_data;
-};
-
-constexpr std::array kRisks = {
-    Risk{"storageextra.noOp.mode.enable", "true", "no-op storage mode discards user data instead of storing it", true},
-    Risk{"pravegaservice.admin.gateway.enable", "true",
-         "the admin gateway allows destructive operations on stream data; unless authentication is enabled, any client can use it", false},
-};
-
-void risk(const Setting& setting, const Property& property, DecodeContext& context) {
-  for (const Risk& risk : kRisks) {
-    if (risk.name != property.key()) continue;
-    const bool taken = property.type == PropertyType::boolean ? property_switch(property.product, setting.value).value_or(false)
-                                                              : setting.value == risk.value;
-    if (!taken) return;
-    report(setting, risk.loses_data ? harm_severity(context) : Severity::warning, Code::risky_property, std::string(risk.message),
-           "remove this option", Point::value, context);
-  }
-}
-
-void forbidden(const Setting& setting, const Property& property, DecodeContext& context) {
-  const auto problem = forbidden_property(property, setting.value);
-  if (!problem) return;
-  report(setting, harm_severity(context), Code::forbidden_property, problem->message, problem->hint, Point::value, context);
-}
-
 // ConfigMaps are read by more people than Secrets.
 void plain_secret(const Setting& setting, const Property& property, const Home& home, DecodeContext& context) {
   if (!property.secret || home.moves_secrets || setting.value.empty() || setting.value.find('$') != std::string_view::npos) return;
@@ -199,11 +150,7 @@ void check(Setting setting, const FoundProperty& found, Home& home, DecodeContex
     warn(setting, Code::property_without_effect, reason->message, reason->hint, setting.key_point(), context);
     return;
   }
-  home.given.push_back({found, setting});
-  value(setting, property, context);
   spelled_twice(setting, found, home, context);
-  forbidden(setting, property, context);
-  risk(setting, property, context);
 }
 
 void check_map(const TextMap& map, PathMaker owner, Home& home, DecodeContext& context) {
@@ -252,51 +199,9 @@ void check_server_list(const TextList& list, PropertyReader server, PathMaker ow
   }
 }
 
-// As hardened mode derives what is not given.
-void add_memory(const memory::Shape& shape, const memory::JvmSizes& sizes, const std::optional<Value>& resources, ServerFacts& facts) {
-  const memory::Plan plan = memory::plan(shape, sizes, memory::limit_in(resources.value_or(Value())));
-  facts.heap = plan.heap;
-  facts.direct = plan.direct;
-}
-
-// Of the segment stores: their cache is in the direct memory.
-ServerFacts pravega_facts(const PravegaResource& resource, const Home& home, const DecodeContext& context) {
-  const PravegaSpec& pravega = pravega_of(resource);
-  const memory::JvmSizes sizes = memory::sizes_in(single_jvm_options(value_or_empty(pravega.segment_store_jvm_options)));
-  ServerFacts facts;
-  facts.release = home.around.release;
-  const std::string& key = value_or_empty(value_or_empty(resource.spec.authentication).controller_token_secret);
-  if (!key.empty()) facts.rendered.set("controller.security.auth.delegationToken.signingKey.basis", key);
-  if (context.mode() == Mode::hardened) add_memory(memory::kSegmentStore, sizes, pravega.segment_store_resources, facts);
-  return facts;
-}
-
 using Bookkeeper = BookkeeperClusterSpec;
 
 FieldPath bookkeeper_options() { return field_path<&Bookkeeper::options>(); }
-
-// The BookKeeper that the bookie image of a Pravega release holds.
-std::int64_t bookkeeper_release(std::int64_t pravega) {
-  if (pravega >= release_number(14)) return release_number(15, 3);
-  if (pravega >= release_number(10)) return release_number(14, 1);
-  if (pravega >= release_number(9)) return release_number(11, 1);
-  return pravega >= release_number(7) ? release_number(9, 2) : release_number(7, 3);
-}
-
-ServerFacts bookie_facts(const BookkeeperResource& resource, const Home& home, const DecodeContext& context) {
-  const memory::JvmSizes sizes = memory::sizes_in(value_or_empty(resource.spec.jvm_options));
-  ServerFacts facts{{}, sizes.heap, sizes.direct, {}, {}};
-  facts.rendered.set("autoRecoveryDaemonEnabled", resource.spec.auto_recovery.value_or(true) ? "true" : "false");
-  if (is_apache_bookkeeper(resource.spec)) {
-    facts.release = release_of(value_or_empty(resource.spec.version), 4);
-  } else if (home.around.image_release) {
-    facts.release = bookkeeper_release(*home.around.image_release);
-  }
-  if (context.mode() != Mode::hardened) return facts;
-  if (resource.spec.rack_awareness) facts.rendered.set("networkTopologyScriptFileName", "topology.sh");
-  add_memory(memory::kBookie, sizes, resource.spec.resources, facts);
-  return facts;
-}
 
 // AbstractConfiguration of BookKeeper reads the JVM's properties with this one alone.
 constexpr std::string_view kReadsSystemProperties = "org.apache.bookkeeper.conf.readsystemproperties";
@@ -310,33 +215,6 @@ std::optional<std::int64_t> zookeeper_release(const ZookeeperImage& image, const
   constexpr std::int64_t kRelease = release_number(7, 1);
   if ((given.empty() ? otherwise : std::string_view(given)) != "0.2.15") return std::nullopt;
   return kRelease;
-}
-
-// As zookeeper_ports() of model/zookeeper_ports.h finds it.
-std::int64_t client_port(const std::optional<Value>& ports) {
-  std::int64_t found = kZookeeperClientPort;
-  for (std::size_t i = 0; ports && ports->is_list() && i < ports->items().size(); ++i) {
-    const Value* number = ports->items()[i].find("containerPort");
-    if (ports->items()[i].text_at("name") == "client" && number != nullptr && number->kind() == Kind::integer) found = number->integer();
-  }
-  return found;
-}
-
-// What the image's script hands to java beside the configuration file.
-TextMap zookeeper_jvm_properties(const ZookeeperResource& resource) {
-  constexpr std::string_view kPrefix = "-Dzookeeper.";
-  TextMap out;
-  const std::optional<Value>& env = value_or_empty(resource.spec.pod).env;
-  for (std::size_t i = 0; env && env->is_list() && i < env->items().size(); ++i) {
-    const Value& variable = env->items()[i];
-    if (!variable.text_at("name").ends_with("JVMFLAGS")) continue;
-    for (const std::string& option : single_jvm_options({std::string(variable.text_at("value"))})) {
-      const std::size_t equals = option.find('=');
-      if (!option.starts_with(kPrefix) || equals == std::string::npos) continue;
-      out.set(option.substr(kPrefix.size(), equals - kPrefix.size()), option.substr(equals + 1));
-    }
-  }
-  return out;
 }
 
 FieldPath zookeeper_options() { return field_path<&ZookeeperClusterSpec::config, &ZookeeperConfig::additional_config>(); }
@@ -361,7 +239,6 @@ void pravega_properties(const PravegaResource& resource, DecodeContext& context)
                     &field_path<&Pravega::pravega, &PravegaSpec::controller_jvm_options>, home, context);
   check_server_list(value_or_empty(pravega.segment_store_jvm_options), PropertyReader::segment_store,
                     &field_path<&Pravega::pravega, &PravegaSpec::segment_store_jvm_options>, home, context);
-  check_relations(home.product, home.given, pravega_facts(resource, home, context), context);
 }
 
 void bookkeeper_properties(const BookkeeperResource& resource, DecodeContext& context) {
@@ -369,12 +246,12 @@ void bookkeeper_properties(const BookkeeperResource& resource, DecodeContext& co
   Home home;
   home.product = Product::bookkeeper;
   home.options = &options;
-  if (!is_apache_bookkeeper(resource.spec)) {
+  home.around.apache_image = is_apache_bookkeeper(resource.spec);
+  if (!home.around.apache_image) {
     home.around.image_release = pravega_release(resource.spec.version, row<&Bookkeeper::version>().facts, context);
   }
   home.around.http = property_switch(Product::bookkeeper, option(options, "httpServerEnabled").value_or("true")).value_or(true);
   check_map(options, &bookkeeper_options, home, context);
-  check_relations(home.product, home.given, bookie_facts(resource, home, context), context);
 }
 
 void bookkeeper_jvm_properties(const BookkeeperResource& resource, DecodeContext& context) {
@@ -413,8 +290,6 @@ void zookeeper_properties(const ZookeeperResource& resource, DecodeContext& cont
   home.secret_hint =
       "for a keystore or truststore password, mount it as a file and use the matching passwordPath property (ZooKeeper 3.8 or later)";
   check_map(options, &zookeeper_options, home, context);
-  check_relations(home.product, home.given,
-                  {home.around.release, {}, {}, client_port(resource.spec.ports), zookeeper_jvm_properties(resource)}, context);
 }
 
 }  // namespace pvg::rules

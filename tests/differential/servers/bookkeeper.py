@@ -33,6 +33,9 @@ PROBED = "the pod's readiness probe asks the HTTP server at its own port"
 DIFFERENCES = (
     Difference(frozenset({"httpServerEnabled"}), True, PROBED),
     Difference(frozenset({"httpServerPort"}), True, PROBED),
+    Difference(frozenset({"httpServerTlsEnable"}), True, PROBED),
+    Difference(frozenset({"forceReadOnlyBookie"}), True, "the bookie starts, but accepts no writes"),
+    Difference(frozenset({"disableServerSocketBind"}), True, "the bookie starts, but accepts no connections"),
     Difference(frozenset({"entryLogPerLedgerEnabled", "entryLogPerLedgerCounterLimitsMultFactor"}), True,
                "times the limits it is more than 32 bits hold, and only by chance does a number come out that the server takes"),
 )

@@ -40,6 +40,8 @@ def all_settings(settings: Settings) -> Settings:
 DIFFERENCES = (
     Difference(frozenset({"datadir.autocreate"}), False, "a member that has its data starts with it"),
     Difference(frozenset({"db.autocreate"}), False, "a member that has its data starts with it"),
+    Difference(frozenset({"enforce.auth.enabled"}), True, "the server starts, but rejects the generated Job and hooks"),
+    Difference(frozenset({"sessionRequireClientSASLAuth"}), True, "the server starts, but rejects the generated Job and hooks"),
     Difference(frozenset({"connection_throttle_tokens"}), True,
                "with so many tokens, the first that are added exceed 32 bits, and nobody can connect any more"),
 )

@@ -5,7 +5,7 @@
 
 #include "../program/program_test_support.h"
 #include "catalog/property_names.h"
-#include "rules/rules.h"
+#include "commands/compile.h"
 
 namespace pvg {
 namespace {
@@ -14,8 +14,11 @@ using test::Decoding;
 
 Decoding checked_properties(std::string text, Mode mode = Mode::hardened) {
   Decoding run;
-  test::read(run, {std::move(text)}, mode);
-  check_rules(run.program, run.sources, mode, UnknownFields::standard, run.diagnostics);
+  CompileOptions options;
+  options.mode = mode;
+  run.sources.push_back({"test.yaml", std::move(text)});
+  pvg::Run result = compiled(run.sources, options, run.diagnostics);
+  conclude(options, result, run.diagnostics);
   return run;
 }
 

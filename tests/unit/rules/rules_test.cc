@@ -73,7 +73,6 @@ TEST(PravegaRules, MemorySizesFitIntoEachOther) {
   EXPECT_FALSE(checked(memory("3073Mi", "1024m", "2048M", "1")).diagnostics.has_errors());
   EXPECT_EQ(checked(memory("4Gi", "1g", "2g", "2147483648")).message_at(Code::memory_sizes, cache),
             "the cache size (2147483648 bytes) must be less than -XX:MaxDirectMemorySize (2147483648 bytes)");
-  EXPECT_TRUE(checked(memory("3Gi", "1g", "2g", "1"), Mode::hardened).has(kError, Code::memory_sizes, limit));
   EXPECT_TRUE(checked(memory("4Gi", "4096", "2g", "1")).has(kError, Code::bad_memory_size, "spec.pravega.segmentStoreJVMOptions[0]"));
   EXPECT_TRUE(checked(memory("4Gi", "1g", "2g", "1 GB")).has(kError, Code::bad_memory_size, cache));
 }
@@ -326,15 +325,6 @@ TEST(ZookeeperRules, ProbesThatAreComplete) {
   EXPECT_EQ(run("0").message_at(Code::partial_probe, "spec.probes.livenessProbe"),
             "the fields that this probe omits get the Kubernetes defaults, not the operator's defaults: timeoutSeconds is 1 "
             "instead of 10");
-}
-
-TEST(ZookeeperRules, Heap) {
-  EXPECT_TRUE(checked(test::zookeeper("  pod: {resources: {limits: {memory: 512Mi}}}\n"))
-                  .has(kWarning, Code::memory_sizes, "spec.pod.resources.limits.memory"));
-  EXPECT_TRUE(checked(test::zookeeper("  pod: {resources: {limits: {memory: 2Gi}}, env: [{name: ZK_SERVER_HEAP, value: "
-                                      "'4000'}]}\n"))
-                  .has(kWarning, Code::memory_sizes, "spec.pod.env[0].value"));
-  EXPECT_TRUE(checked(test::zookeeper("  pod: {resources: {limits: {memory: 2Gi}}}\n")).lines().empty());
 }
 
 }  // namespace

@@ -1,0 +1,226 @@
+// Rules about the value of a single property, whichever route it took to the server.
+#include <algorithm>
+#include <utility>
+
+#include "catalog/property_effect.h"
+#include "catalog/property_names.h"
+#include "effective/server_checks.h"
+#include "effective/start_scripts.h"
+#include "resources/ports.h"
+#include "schema/value_text.h"
+#include "text/trim.h"
+#include "value/quantity.h"
+
+namespace pvg::effective {
+
+namespace {
+
+struct HarmfulValue {
+  std::string_view key;
+  std::string_view value;  // For a boolean, "true" and "false" match every spelling.
+  Code code;
+  bool is_fatal;  // The cluster cannot work, or certainly loses data.
+  std::string_view message;
+};
+
+constexpr std::string_view kLoginRequired =
+    "ZooKeeper would require clients to log in, but the generated Job, hooks and probes connect without credentials, so servers could "
+    "not join or leave the ensemble";
+constexpr std::string_view kNewMemberFails = "a ZooKeeper server with an empty volume does not start, so it cannot be added or replaced";
+
+constexpr HarmfulValue kHarmfulValues[] = {
+    {"bookkeeper.digest.type.name", "DUMMY", Code::risky_property, false,
+     "ledger entries have no checksum, so corrupt data is not detected"},
+    {"gcp.useMock", "true", Code::risky_property, false, "long-term storage is simulated in memory, so its data is lost at each restart"},
+    {"pravegaservice.admin.gateway.enable", "true", Code::risky_property, false,
+     "the admin gateway allows destructive operations on stream data; unless authentication is enabled, any client can use it"},
+    {"pravegaservice.dataLog.impl.name", "INMEMORY", Code::risky_property, false,
+     "events are acknowledged without being written to BookKeeper, so they are lost when a segment store restarts"},
+    {"pravegaservice.storage.impl.name", "INMEMORY", Code::risky_property, false,
+     "long-term storage is kept in memory, so its data is lost when a segment store restarts"},
+    {"storageextra.noOp.mode.enable", "true", Code::risky_property, true, "no-op storage mode discards user data instead of storing it"},
+    {"storageextra.slow.enable", "true", Code::risky_property, false, "this test mode delays long-term storage, which throttles writes"},
+
+    {"autoRecoveryDaemonEnabled", "false", Code::lost_data, false,
+     "auto-recovery is disabled, so ledgers are not re-replicated when a bookie is lost"},
+    {"dataIntegrityStampMissingCookies", "true", Code::risky_property, false,
+     "a bookie that has lost a disk can rejoin under its old identity, although it no longer has the entries that it acknowledged"},
+    {"disableServerSocketBind", "true", Code::forbidden_property, true,
+     "the bookies would not listen on their port, so no write could succeed"},
+    {"forceReadOnlyBookie", "true", Code::forbidden_property, true,
+     "every bookie would be read-only, so no write could succeed, although all pods would be ready"},
+    {"httpServerTlsEnable", "true", Code::forbidden_property, true,
+     "the readiness probe uses plain HTTP, so with this value the pods would never become ready"},
+    {"journalSyncData", "false", Code::risky_property, false,
+     "bookies acknowledge entries before they are on disk, so a power failure can lose acknowledged writes"},
+    {"journalWriteData", "false", Code::risky_property, false,
+     "bookies acknowledge entries without writing them to the journal, so a crash or a power failure can lose acknowledged writes"},
+    {"skipReplayJournalInvalidRecord", "true", Code::risky_property, false,
+     "a bookie skips the rest of a damaged journal when it starts, so acknowledged entries can be lost without an error"},
+
+    {"datadir.autocreate", "false", Code::risky_property, false, kNewMemberFails},
+    {"db.autocreate", "false", Code::risky_property, false, kNewMemberFails},
+    {"enforce.auth.enabled", "true", Code::forbidden_property, true, kLoginRequired},
+    {"forceSync", "no", Code::risky_property, false,
+     "ZooKeeper acknowledges transactions before they are on disk, so a power failure can lose metadata"},
+    {"reconfigEnabled", "false", Code::forbidden_property, true,
+     "servers join and leave by reconfiguration, so the ensemble could not be scaled"},
+    {"sessionRequireClientSASLAuth", "true", Code::forbidden_property, true, kLoginRequired},
+    {"snapshot.trust.empty", "true", Code::risky_property, false,
+     "a ZooKeeper server that has lost its snapshots starts with incomplete data instead of failing"},
+};
+
+void check_harm(const CheckedServer& server, const ActiveProperty& active) {
+  const Setting& setting = *active.setting;
+  const Property& property = *setting.found.property;
+  if (auto problem = forbidden_property(property, setting.value)) {
+    // An overlay that changes a port can change the Services and probes too.
+    const bool may_work = property.effect == Effect::fixed && active.cause.route == Cause::Route::overlay;
+    report(server.run, active.cause, may_work ? Severity::warning : server.harm(), Code::forbidden_property, std::move(problem->message),
+           std::move(problem->hint), setting.secret);
+  }
+  const auto* harmful = std::ranges::find(kHarmfulValues, property.key(), &HarmfulValue::key);
+  if (harmful == std::end(kHarmfulValues)) return;
+  const bool matches = property.type == PropertyType::boolean
+                           ? property_switch(property.product, setting.value) == (harmful->value == "true")
+                           : trim(setting.value) == harmful->value;
+  // Every connection is authenticated by its IP address without a login.
+  const bool admits_addresses =
+      property.key() == "enforce.auth.enabled" && std::ranges::count(split(server.config.text("enforce.auth.schemes"), ','), "ip") > 0;
+  const Value& probe = at(*server.config.container, {"readinessProbe", "httpGet"});
+  const bool probe_works = property.key() == "httpServerTlsEnable" && (probe.is_null() || probe.text_at("scheme") == "HTTPS");
+  if (!matches || admits_addresses || probe_works) return;
+  report(server.run, active.cause, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, std::string(harmful->message),
+         "remove this option", setting.secret);
+}
+
+// The operators' webhooks parse these values, and the rules that mirror them report a value that is not a number.
+bool has_webhook_rule(const Setting& setting, const PropertyProblem& problem, bool is_hardened) {
+  const std::string& name = setting.spelling;
+  const bool is_unparsed = problem.code == Code::property_type && !setting.value.empty();
+  if (name == kSegmentStorePortOption) return true;
+  if (name == "bookkeeper.write.quorum.racks.minimumCount.enable") return !setting.value.empty();
+  if (name == "pravegaservice.cache.size.max")
+    return (setting.value.empty() && !is_hardened) || (is_unparsed && !Quantity::parse(setting.value));
+  return is_unparsed &&
+         (name == "bookkeeper.ensemble.size" || name == "bookkeeper.write.quorum.size" || name == "bookkeeper.ack.quorum.size");
+}
+
+std::optional<PropertyReason> reason_ignored(const ServerConfig& config, const Setting& setting, const Cause& cause) {
+  const Effect effect = setting.found.property->effect;
+  // The effective configuration already shows whether the image or the generated configuration overrides a value.
+  const bool takes_precedence = config.property(setting.name) == &setting && !cause.has_checked_name();
+  if (takes_precedence && (effect == Effect::image || effect == Effect::rendered || effect == Effect::jvm)) return std::nullopt;
+  // The ZooKeeper client that the scripts run reads some of the same variables.
+  if (effect == Effect::client && config.product == Product::zookeeper && setting.origin.key != "zoo.cfg") return std::nullopt;
+  PropertySurroundings around;
+  if (config.product != Product::bookkeeper) around.release = config.release;
+  around.image_release = config.image_release;
+  around.apache_image = config.image_kind == ImageKind::apache_bookkeeper;
+  around.outside = config.external_access;
+  around.http = effect == Effect::image_with_http && config.is_enabled("httpServerEnabled");
+  return reason_without_effect(setting.found, setting.spelling, around);
+}
+
+// Other names on a JVM's command line belong to libraries and plugins.
+void check_unknown_name(const CheckedServer& server, const Setting& setting, std::size_t& suggestions) {
+  const Product product = server.config.product;
+  const bool is_jvm_option =
+      product == Product::bookkeeper ? server.config.variable("BK_" + setting.spelling) == nullptr : setting.origin.key != "zoo.cfg";
+  if (is_jvm_option && !has_known_component(product, setting.spelling)) return;
+  const Cause cause = server.cause_of_property(setting);
+  if (!cause || cause.has_checked_name()) return;
+  NameSuggestion meant;
+  if (suggestions > 0) {
+    --suggestions;
+    meant = suggest_property(product, setting.spelling, server.config.release);
+  }
+  report(server.run, cause, Severity::warning, Code::unknown_property,
+         concat({quoted(setting.spelling), " is not a known ", product_text(product), " property"}),
+         meant.hint.empty() ? "remove this option" : meant.hint, setting.secret || meant.secret);
+}
+
+// Reports a value that the user set and that another one replaces. rules/properties.cc reports conflicts between options and JVM lists.
+void check_overridden(const CheckedServer& server, const Setting& setting) {
+  const Setting* winner = server.config.property(setting.name);
+  if (!setting.found || !is_read_by(*setting.found.property, server.config.component)) return;
+  if (winner != nullptr && (winner->value == setting.value || !winner->reference.empty())) return;
+  const Cause cause = server.cause_of_property(setting);
+  if (!cause || cause.route == Cause::Route::field) return;
+  const bool is_bookie = server.config.product == Product::bookkeeper;
+  if (is_bookie && cause.route == Cause::Route::jvm_list && !reads_system_properties(server.config)) return;
+  std::optional<PropertyReason> reason = reason_ignored(server.config, setting, cause);
+  const Cause other = winner != nullptr ? server.cause_of_property(*winner) : Cause();
+  if (cause.has_checked_name() &&
+      (reason || (other.has_checked_name() && !is_bookie) || setting.found.property->effect != Effect::works || winner == nullptr))
+    return;
+  if (!reason) {
+    const std::string by = winner == nullptr ? "the server does not read it from here"
+                           : other.document  ? other.path().text() + " overrides it"
+                           : other           ? "an overlay overrides it"
+                                             : "the generated configuration overrides it";
+    reason = {"this value of " + setting.spelling + " has no effect: " + by,
+              other ? "set the property in only one place" : "set the property in " + std::string(property_home(server.config.product))};
+  }
+  report(server.run, cause, Severity::warning, Code::property_without_effect, std::move(reason->message), std::move(reason->hint),
+         setting.secret);
+}
+
+}  // namespace
+
+void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules) {
+  const Setting& setting = *active.setting;
+  rules.secret = rules.secret || setting.origin.kind == Origin::Kind::secret || (setting.secret && !setting.reference.empty());
+  std::optional<PropertyProblem> problem = property_value_problem(rules, setting.value);
+  if (!problem || has_webhook_rule(setting, *problem, server.is_hardened())) return;
+  if (rules.instead().starts_with("spec.config.")) {
+    // The schema checks the typed field of this property, so the other routes use the schema's codes.
+    if (active.cause.route == Cause::Route::field && (problem->stops || setting.value.starts_with('-'))) return;
+    problem->code = problem->code == Code::property_type ? Code::wrong_type : Code::out_of_range;
+  }
+  if (!problem->meant.empty() && !rules.secret) problem->hint = value_hint(active.cause, setting, problem->meant);
+  // A variable can contain several properties.
+  const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
+  report(server.run, active.cause, problem->stops ? server.harm() : Severity::warning, problem->code,
+         concat({needs_name ? setting.spelling + ": " : "", problem->message, problem->stops ? "; the server would not start" : ""}),
+         std::move(problem->hint), setting.secret || is_secret_key(setting.spelling));
+}
+
+std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
+  const ServerConfig& config = server.config;
+  std::vector<ActiveProperty> out;
+  out.reserve(config.properties.size());
+  std::size_t suggestions = 20;  // Each suggestion compares the name with the whole catalog.
+  for (const Setting& setting : config.properties) {
+    if (!setting.found) {
+      check_unknown_name(server, setting, suggestions);
+      continue;
+    }
+    const Property& property = *setting.found.property;
+    if (property.effect == Effect::operator_reads) continue;
+    Cause cause = server.cause_of_property(setting);
+    const bool reports_name = cause && !cause.has_checked_name();
+    if (auto reason = cause ? reason_ignored(config, setting, cause) : std::nullopt) {
+      if (reports_name)
+        report(server.run, cause, Severity::warning, Code::property_without_effect, reason->message, reason->hint, setting.secret);
+      continue;
+    }
+    if (!is_read_by(property, config.component)) {
+      const std::string_view reader = config.component == Component::controller ? "segment store" : "controller";
+      if (reports_name) {
+        report(server.run, cause, Severity::warning, Code::misplaced_property,
+               concat({"only the ", reader, " reads ", setting.spelling, ", so it has no effect here"}), "move it to spec.pravega.options",
+               setting.secret);
+      }
+      continue;
+    }
+    const ActiveProperty& active = out.emplace_back(ActiveProperty{&setting, std::move(cause)});
+    if (!active.cause || !setting.known) continue;
+    if (!property.needs().starts_with(kTyped)) check_property_value(server, active, property);
+    check_harm(server, active);
+  }
+  for (const Setting& setting : config.overridden) check_overridden(server, setting);
+  return out;
+}
+
+}  // namespace pvg::effective

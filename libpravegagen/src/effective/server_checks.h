@@ -1,0 +1,42 @@
+// The groups of rules that run on each rendered server.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "catalog/property_value.h"
+#include "effective/checked_server.h"
+
+namespace pvg::effective {
+
+// A catalog property that has an effect on the server, with its cause.
+struct ActiveProperty {
+  const Setting* setting;
+  Cause cause;
+};
+
+// Both Pravega servers receive all options, but most properties are read by only one of them.
+[[nodiscard]] inline bool is_read_by(const Property& property, Component component) {
+  if (property.reader == PropertyReader::controller) return component == Component::controller;
+  return property.reader != PropertyReader::segment_store || component == Component::segment_store;
+}
+
+// Checks each property that the user set, and returns all active properties (property_rules.cc).
+[[nodiscard]] std::vector<ActiveProperty> check_properties(const CheckedServer& server);
+
+// Reports what is wrong with the value of a property, as `rules` defines it (property_rules.cc).
+void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules);
+
+// Checks the relations in the catalog's column `needs` (property_relations.cc).
+void check_relations(const CheckedServer& server, std::span<const ActiveProperty> properties);
+
+// A relation that starts with this word states when the server reads the property, so that its value must be valid.
+inline constexpr std::string_view kTyped = "typed";
+
+// Checks that Java starts, and that its memory fits into the container (jvm_rules.cc).
+void check_jvm(const CheckedServer& server);
+
+// Checks the data directories, the network namespace and the variables of the start scripts (pod_rules.cc).
+void check_pod(const CheckedServer& server);
+
+}  // namespace pvg::effective
