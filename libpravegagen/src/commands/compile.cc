@@ -11,10 +11,12 @@
 #include "effective/server_rules.h"
 #include "graph/audit.h"
 #include "graph/images.h"
+#include "graph/pod_security.h"
 #include "program/defaults.h"
 #include "program/documents.h"
 #include "program/lists.h"
 #include "program/settings.h"
+#include "resolve/lost_settings.h"
 #include "resolve/resolve.h"
 #include "resources/operator_values.h"
 #include "rules/links.h"
@@ -279,6 +281,7 @@ void check_servers_only(const std::vector<Source>& sources, const CompileOptions
 
 void compile(Run& run, Diagnostics& diagnostics) {
   run.model = resolve(run.program, run.links, run.platform, run.mode);
+  if (run.mode == Mode::hardened) check_lost_settings(run.model, run.config, diagnostics);
   run.graph = build_graph(run.model);
   if (run.mode == Mode::operators) {
     own_claims(owners_of_claims(run), run.graph);
@@ -290,6 +293,7 @@ void compile(Run& run, Diagnostics& diagnostics) {
   apply_overlays(run, diagnostics);
   if (!run.is_running) check_rendered_servers(run, run.graph, has_overlays ? &before_overlays : nullptr, diagnostics);
   audit(run.graph, run.mode, diagnostics);
+  if (run.mode == Mode::hardened) check_pod_security(run.graph, run.config, run.platform, diagnostics);
   if (run.mode == Mode::hardened) check_pinned(run.config, run.graph, diagnostics);
   order(run.graph);
   if (run.mode == Mode::hardened) check_guards(run.platform, run.graph, diagnostics);
