@@ -76,7 +76,7 @@ Finding renamed_finding(const ClusterName& before, const ClusterName& after, boo
             {"metadata", "namespace"}};
   }
   std::string hint = "set metadata.name back to \"" + before.name + "\"";
-  if (moves_ledgers) hint += "; or run `pravegagen plan`, which moves the ledgers to the new bookies";
+  if (moves_ledgers) hint += "; or run `pravegagen plan` or `apply`, which moves the ledgers to the new bookies";
   return {moves_ledgers ? Verdict::needs_plan : Verdict::data_loss,
           Code::resource_gone,
           "",

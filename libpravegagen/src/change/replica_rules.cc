@@ -35,7 +35,7 @@ void check_ensemble_size(const Cluster& cluster, Comparison& comparison) {
   } else {
     finding.verdict = Verdict::prefers_plan;
     finding.message += " takes two steps: remove the extra servers from the ensemble, then delete their pods";
-    finding.hint = "run `pravegagen plan`, which reconfigures the ensemble first";
+    finding.hint = "run `pravegagen plan` or `apply`, which reconfigures the ensemble first";
   }
   comparison.report_cluster(*cluster.after.front(), std::move(finding));
 }
@@ -122,7 +122,7 @@ void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison&
        "replicas",
        concat({"scaling ", join(changes, " and "), " removes ", scaled_away == 1 ? "a bookie" : std::to_string(scaled_away) + " bookies",
                " without decommissioning", effect}),
-       "run `pravegagen plan`, which decommissions one bookie at a time and waits until no ledger is under-replicated",
+       "run `pravegagen plan` or `apply`, which decommissions one bookie at a time and waits until no ledger is under-replicated",
        {"spec", "replicas"}});
 }
 
@@ -165,7 +165,7 @@ void check_zone_restarts(Comparison& comparison) {
         *sets.front(), {Verdict::prefers_plan, Code::zones_at_once, "",
                         concat({"kubectl, Helm and Flux restart bookies in ", std::to_string(sets.size()),
                                 " zones at the same time for this change, so the ledgers on those bookies can be unavailable meanwhile"}),
-                        "run `pravegagen plan`, which updates one zone at a time"});
+                        "run `pravegagen plan` or `apply`, which updates one zone at a time"});
   }
 }
 
@@ -185,7 +185,7 @@ void check_new_autoscalers(Comparison& comparison) {
         *after, {Verdict::prefers_plan, Code::count_dropped, "",
                  concat({"if you apply this change without a plan, spec.replicas is removed from ", title(*after),
                          ", so Kubernetes scales it from ", std::to_string(count), " pods to 1 until the autoscaler scales it up again"}),
-                 "run `pravegagen plan`, which keeps the current replica count until the autoscaler takes over"});
+                 "run `pravegagen plan` or `apply`, which keeps the current replica count until the autoscaler takes over"});
   }
 }
 

@@ -90,13 +90,25 @@ class ServerRules {
     if (match == Match::same) return;
     const auto address = [](const Setting& written) { return written.known && !written.secret ? written.value : written.reference; };
     const std::string before = address(old_.ensemble.written);
-    report({match == Match::unknown ? Verdict::uncertain : Verdict::data_loss,
-            Code::moved_storage,
-            "ensemble",
-            concat({"the ZooKeeper address changes from ", before, " to ", address(new_.ensemble.written),
-                    ": a different ensemble does not have the cluster's metadata, so the cluster would start empty"}),
-            "set spec.zookeeperUri back to " + before + "; pravegagen cannot check whether both addresses reach the same ensemble",
-            {"spec", "zookeeperUri"}});
+    Finding finding{match == Match::unknown ? Verdict::uncertain : Verdict::data_loss,
+                    Code::moved_storage,
+                    "ensemble " + before,
+                    concat({"the ZooKeeper address changes from ", before, " to ", address(new_.ensemble.written),
+                            ": a different ensemble does not have the cluster's metadata, so the cluster would start empty"}),
+                    "set spec.zookeeperUri back to " + before + "; pravegagen cannot check whether both addresses reach the same ensemble",
+                    {"spec", "zookeeperUri"}};
+    // In released versions, one --accept value covered all servers that leave an ensemble, or that follow a moved ZookeeperCluster.
+    for (const Finding& other : comparison_.findings) {
+      const auto is_target = [&](const Address& host) {
+        const ComparedObject* ensemble = comparison_.ensembles.behind(host.host);
+        return ensemble != nullptr && cluster_of(*ensemble) == other.cluster;
+      };
+      if (other.code == Code::resource_gone && std::ranges::any_of(new_.ensemble.hosts, is_target)) finding.aliases.push_back(other.key());
+      if (other.subject == finding.subject && other.cluster.namespace_ == workload_.namespace_) {
+        finding.aliases.push_back(other.aliases.front());
+      }
+    }
+    report(std::move(finding));
   }
 
   void check_ledger_path() {
@@ -222,7 +234,7 @@ class ServerRules {
     } else {
       finding.verdict = Verdict::needs_plan;
       finding.message += "a bookie does not start with an additional directory unless allowStorageExpansion is enabled";
-      finding.hint = "run `pravegagen plan`, which enables that option while the bookies restart";
+      finding.hint = "run `pravegagen plan` or `apply`, which enables that option while the bookies restart";
       // A new volumeClaimTemplate has its own finding, which also asks for a plan.
       return !new_.is_enabled("allowStorageExpansion") && claim_templates(old_workload_) == claim_templates(workload_);
     }

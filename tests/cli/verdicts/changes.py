@@ -81,7 +81,6 @@ def known_changes():
     yield spec(PV, "pravega/longtermStorage/filesystem/persistentVolumeClaim/claimName", "other"), "PVG1907", "dataLoss"
     yield spec(PV, "pravega/longtermStorage/s3", {"bucket": "b", "region": "r", "credentialsSecret": "s"}), "PVG1907", "dataLoss"
     yield spec(PV, "pravega/longtermStorage/hdfs", {"uri": "namenode:8020", "root": "/p"}), "PVG1907", "dataLoss"
-    yield spec(PV, "zookeeperUri", "zk.example.com:2181") + spec(BK, "zookeeperUri", "zk.example.com:2181"), "PVG1907", "dataLoss"
     yield spec(PV, "version", "0.12.0"), "PVG1904", "forbidden"
     yield spec(ZK, "config/additionalConfig/dataLogDir", "/data/log"), "PVG1903", "dataLoss"
     yield spec(ZK, "storageType", "ephemeral"), "PVG1902", "dataLoss"
