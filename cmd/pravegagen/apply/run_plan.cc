@@ -117,7 +117,7 @@ int run_stages(Session& session, const Value::List& stages) {
     } catch (const Stopped& stop) {
       session.display().end_step(false);
       print_note("stopped in stage " + position + ": " + stop.what() + "\nTo continue, run the same command again." +
-                 (at(stages[i], "rollback").empty() ? "" : " To roll back this stage, run it with the previous input."));
+                 (at(stages[i], "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input."));
       raise_caught_signal();
       return stop.code();
     }

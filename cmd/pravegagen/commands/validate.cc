@@ -60,8 +60,9 @@ Command validate_command() {
           "finds, usually with a source location and a suggested fix.\n\n"
           "With --old, also check the change from the previous input. The previous input can be an earlier version of your files, or the "
           "output of 'kubectl get -o yaml' for the custom resources.\n\n"
-          "Changes such as moving long-term storage or editing an immutable field are errors. Scaling down bookies (PVG1908) and removing "
-          "a cluster (PVG1906) can also lose data, but are only warnings. Use --strict to treat these warnings as errors.\n\n"
+          "Changes such as moving long-term storage or editing an immutable field are errors. Removing at least as many bookies as the ack "
+          "quorum is also an error (PVG1908); if a plan will carry out that change, acknowledge it with --accept. A smaller scale-down and "
+          "removing a cluster (PVG1906) are only warnings. Use --strict to treat these warnings as errors.\n\n"
           "Exit codes:\n"
           "  0  No errors (warnings count as errors only with --strict)\n"
           "  3  Errors found\n",
