@@ -140,7 +140,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Planner& planner, Sess
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
   for (std::optional<std::string> confirmed;;) {
     Inputs live;
-    if (const Failure failure = read_live_objects(rendered, get, live)) return io_failure(*failure);
+    if (const Failure failure = read_live_objects(rendered, options, get, live)) return io_failure(*failure);
     reject_operator_cluster(rendered, live);
     const pravegagen::Result planned = planner(live.list, inputs.list, options);
     if (!planned.ok() || planned.finding_count() > 0) {

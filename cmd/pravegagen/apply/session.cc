@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "cli/messages.h"
 #include "cli/options.h"
 #include "value/reader.h"
 
@@ -62,8 +63,11 @@ std::string Session::open() {
   if (reply.failure) {
     // In a pod, kubectl needs no kubeconfig: it uses the pod's ServiceAccount and namespace.
     if (flags_.empty() && !reply.errors.empty() && std::getenv("KUBERNETES_SERVICE_HOST") != nullptr) return "the in-cluster configuration";
-    display_.print_output(reply.errors);
-    throw Stopped(kCannotReadOrWrite, *reply.failure);
+    print_messages(reply.errors);
+    throw Stopped(kCannotReadOrWrite,
+                  reply.errors.empty()
+                      ? *reply.failure
+                      : "cannot determine the kubectl context; check your kubeconfig file, or pass --kubeconfig and --context");
   }
   const pvg::Value config = parse_json(reply.output);
   for (const pvg::Value& context : items(at(config, "contexts"))) {

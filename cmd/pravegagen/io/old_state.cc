@@ -21,7 +21,7 @@ Failure ask_kubectl(const Inputs& resources, pravegagen::Options options, Inputs
     if (is_quiet) call.take_errors = [](std::string_view /*ignored*/) {};
     return run_kubectl(std::move(call));
   };
-  return read_live_objects(object_names(pravegagen::render(resources.list, options)), get, live);
+  return read_live_objects(object_names(pravegagen::render(resources.list, options)), options, get, live);
 }
 
 }  // namespace
@@ -40,7 +40,8 @@ std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered
   return out;
 }
 
-Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const KubectlGet& get, Inputs& live) {
+Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const pravegagen::Options& options, const KubectlGet& get,
+                          Inputs& live) {
   std::string kinds;
   for (const pvg::ListedKind& kind : pvg::kListedKinds) kinds.append(kinds.empty() ? "" : ",").append(kind.short_name);
   const auto add = [&](const std::string& namespace_, std::vector<std::string> words, bool is_optional = false) {
@@ -57,6 +58,9 @@ Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, cons
       if (Failure failure = add(query.namespace_, {kinds})) return failure;
       // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
       if (live.texts.back().empty()) live.list.push_back({"<kubectl>", ""});
+      const bool requires_pods = !options.replace.empty();
+      if (Failure failure = add(query.namespace_, {std::string(pvg::kPodKind.short_name)}, !requires_pods); failure && requires_pods)
+        return failure;
       for (const std::string_view types : pvg::kOptionalTypes) {
         static_cast<void>(add(query.namespace_, {std::string(types), "-l", std::string(pvg::kManagedSelector)}, true));
       }

@@ -23,7 +23,8 @@ using KubectlGet =
     std::function<Failure(const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output)>;
 
 // Reads the live objects that the library needs in order to compare the cluster with the rendered objects.
-[[nodiscard]] Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const KubectlGet& get, Inputs& live);
+[[nodiscard]] Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const pravegagen::Options& options,
+                                        const KubectlGet& get, Inputs& live);
 
 // Whether --old, --live or --from-cluster is given. Throws UsageError for several of them.
 [[nodiscard]] bool has_old_state(const Arguments& arguments);

@@ -17,7 +17,7 @@ struct ListedKind {
   std::string_view short_name;  // The name that kubectl accepts.
 };
 
-// A plan needs all objects of these kinds, because it deletes those that are no longer rendered and checks the state of pods. Do not
+// A plan needs all objects of these kinds, because it deletes those that are no longer rendered. Do not
 // filter them by label: the objects of the upstream operators have different labels, and would then look like a first installation. The
 // ClusterRole `view` can list them.
 inline constexpr auto kListedKinds = std::to_array<ListedKind>({
@@ -31,7 +31,6 @@ inline constexpr auto kListedKinds = std::to_array<ListedKind>({
     {"batch/v1", "Job", "job"},
     {"networking.k8s.io/v1", "NetworkPolicy", "netpol"},
     {"autoscaling/v2", "HorizontalPodAutoscaler", "hpa"},
-    {"v1", "Pod", "pods"},
 });
 
 // A plan also deletes objects of these types that are no longer rendered, if it sees them. A client should list those that have the label
@@ -43,10 +42,13 @@ inline constexpr auto kOptionalTypes = std::to_array<std::string_view>({
 });
 inline constexpr std::string_view kManagedSelector = "app.kubernetes.io/managed-by=pravegagen";
 
+// A plan uses pods to recognize a server that is down. Only a plan that replaces a pod requires them.
+inline constexpr ListedKind kPodKind = {"v1", "Pod", "pods"};
+
 // The objects to read from one namespace.
 struct LiveQuery {
   std::string namespace_;                    // Empty for cluster-scoped objects and for the client's default namespace.
-  bool lists = false;                        // Whether to list kListedKinds and kOptionalTypes.
+  bool lists = false;                        // Whether to list kListedKinds, kOptionalTypes and pods.
   std::vector<const ComparedObject*> named;  // Rendered objects of other kinds. Reading them by name avoids reading unrelated Secrets.
 };
 

@@ -6,6 +6,7 @@ It appends each command to the file `calls`. These files in the working director
   fail-jobs  Jobs fail.
   reject     The API server rejects every write.
   offline    The connection is lost at the next write, for the number of calls that the file contains.
+  no-pods    The user may not list pods.
   hang       The next write never returns.
 """
 from __future__ import annotations
@@ -104,6 +105,8 @@ def main(words: list[str]) -> str | None:
         return "Error from server (Forbidden): not allowed"
     if words[0] in WRITES and os.path.exists("hang"):
         time.sleep(60)
+    if words[1] == "pods" and os.path.exists("no-pods"):
+        return "Error from server (Forbidden): pods is forbidden"
     if words[1].startswith("certificates."):
         return 'error: the server does not have a resource type "certificates"'
     objects = json.loads(read("cluster.json")) if os.path.exists("cluster.json") else {}

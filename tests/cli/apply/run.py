@@ -111,6 +111,11 @@ class ApplyTest(unittest.TestCase):
         self.assertNotIn("certificates", self.expect(0, "apply")[1])
         self.assertNotIn("PodMonitor/zk", self.objects())
 
+    def test_requires_permission_to_list_pods_only_for_replace(self) -> None:
+        self.put("no-pods")
+        self.assertNotIn("forbidden", self.expect(0, "apply")[1])
+        self.assertIn("pods is forbidden", self.expect(4, "apply", "--replace=zk-1")[1])
+
     def test_needs_yes_without_a_terminal(self) -> None:
         self.expect(0, "apply")
         output, errors = self.expect(1, "apply", ROLLING)

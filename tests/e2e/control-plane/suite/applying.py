@@ -4,6 +4,8 @@ Every kubectl command has a kuberc that makes `delete` interactive. Most changes
 """
 from __future__ import annotations
 
+import concurrent.futures
+import functools
 import json
 import pathlib
 import signal
@@ -87,7 +89,8 @@ def change(space: Workspace, changes: dict[tuple[str, str], Any], is_killed: boo
 
 def restart(space: Workspace) -> list[str]:
     def pod_uids() -> set[str]:
-        return {pod["metadata"]["uid"] for name, pod in space.objects("pods").items() if name[:-1] == "Pod/zk-" or "-controller-" in name}
+        pods = [pod["metadata"] for name, pod in space.objects("pods").items() if name[:-1] == "Pod/zk-" or "-controller-" in name]
+        return {pod["uid"] for pod in pods if "deletionTimestamp" not in pod}
 
     before = pod_uids()
     command = "pravegagen apply --yes --restart=zookeeper --restart=controller new.yaml"
@@ -118,12 +121,8 @@ def load_balancer_class(space: Workspace) -> list[str]:
         service = space.objects("svc")["Service/pv-pravega-segment-store-0"]
         found = (service["spec"].get("loadBalancerClass"), service["metadata"]["annotations"]["example.com/by"], service["metadata"]["labels"].get("stale"))
         failures += [] if found == ("service.k8s.aws/nlb", tool, None) else [f"{tool}: {found}"]
-    return failures
-
-
-def teardown_script(space: Workspace) -> list[str]:
     space.shell("pravegagen teardown -o script new.yaml >down.sh; bash down.sh")
-    return [f"{name} is left" for name in space.objects("sts,deploy,pdb")]
+    return failures + [f"{name} is left" for name in space.objects("sts,deploy,pdb")]
 
 
 def helm_release(space: Workspace, version: str) -> list[str]:
@@ -142,15 +141,17 @@ def helm_release(space: Workspace, version: str) -> list[str]:
 
 
 def run(plane: Any, report: Any, pravegagen: str, folder: str) -> None:
-    def check(name: str, function: Any, *arguments: object) -> bool:
-        return bool(checked(report, name, lambda: function(*arguments)))
+    """The namespaces are independent and mostly wait for minReadySeconds, so they run concurrently."""
+    def space_of(namespace: str) -> Workspace:
+        return Workspace(plane, pravegagen, namespace, folder)
 
-    space = Workspace(plane, pravegagen, "apply", folder)
-    if all(check(f"apply{', killed' * is_killed}: {name}", change, space, changes, is_killed) for name, is_killed, changes in STEPS):
-        check("apply, killed: restart", restart, space)
-        check("apply, killed: teardown with data", teardown, space)
-    space = Workspace(plane, pravegagen, "admission", folder)
-    check("a change keeps the loadBalancerClass that admission has set", load_balancer_class, space)
-    check("the teardown script ignores kuberc", teardown_script, space)
-    for version in ("helm3", "helm4"):
-        check(f"{version}: upgrade after a plan", helm_release, Workspace(plane, pravegagen, version, folder), version)
+    with concurrent.futures.ThreadPoolExecutor(3) as pool:
+        others = {"a change keeps a loadBalancerClass, and the teardown script ignores kuberc": pool.submit(load_balancer_class, space_of("admission")),
+                  **{f"{helm}: upgrade after a plan": pool.submit(helm_release, space_of(helm), helm) for helm in ("helm3", "helm4")}}
+        space = space_of("apply")
+        if all(checked(report, f"apply{', killed' * is_killed}: {name}", functools.partial(change, space, changes, is_killed))
+               for name, is_killed, changes in STEPS):
+            checked(report, "apply, killed: restart", lambda: restart(space))
+            checked(report, "apply, killed: teardown with data", lambda: teardown(space))
+        for name, future in others.items():
+            checked(report, name, future.result)
