@@ -52,6 +52,7 @@ type Action struct {
 	Until     string // the condition that completes a wait
 	Failed    string // the condition that means that the wait has failed
 
+	Strict       bool   // if true, the condition noneMissing requires every pod to be ready
 	Wait         *bool  // if false, OpDelete is complete as soon as the deletion is requested
 	Force        bool   // if true, OpDelete uses a grace period of 0
 	FieldManager string // if set, the field manager for OpApply and OpChange

@@ -152,7 +152,7 @@ void wait_for_condition(const Target& target, const Value& action) {
     object = target.get();
     if (until == "Complete") return job_state(target, object);
     if (until == "rolledOut") return rollout_state(object);
-    if (until == "noneMissing" || until == "allReady") return missing_pod_state(target, object, replicas, until == "allReady");
+    if (until == "noneMissing") return missing_pod_state(target, object, replicas, at(action, "strict") == Value(true));
     if (until == "Ready") return ready_condition_state(target, object);
     const std::string_view counted = until == "readyReplicas" ? "ready" : until == "updatedReplicas" ? "up-to-date" : "running";
     if (counted == "running" && until != "replicas") throw std::logic_error("unknown wait condition " + std::string(until));

@@ -34,7 +34,7 @@ void wait_for_peer(const ComparedObject& peer, std::int64_t replicas, std::vecto
                       peer.namespace_,
                       peer.name,
                       {},
-                      Value::map({{"until", "allReady"}, {"replicas", replicas}})}});
+                      Value::map({{"until", "noneMissing"}, {"replicas", replicas}, {"strict", true}})}});
 }
 
 void prepend_actions(std::vector<Action> actions, Stage& stage) {

@@ -154,8 +154,6 @@ func (r *Reconciler) holds(ctx context.Context, object *unstructured.Unstructure
 		return hasCondition(object, action.Until), nil
 	case "Ready":
 		return object.GetDeletionTimestamp() == nil && hasCondition(object, action.Until), nil
-	case "allReady":
-		return isSeen(object) && number(object, "status", "readyReplicas") >= number(object, "spec", "replicas"), nil
 	case "replicas", "readyReplicas", "updatedReplicas":
 		return number(object, "status", action.Until) == action.Replicas, nil
 	case "rolledOut":
@@ -163,6 +161,9 @@ func (r *Reconciler) holds(ctx context.Context, object *unstructured.Unstructure
 		return isSeen(object) && number(object, "status", "replicas") == wanted && number(object, "status", "updatedReplicas") == wanted &&
 			number(object, "status", "readyReplicas") == wanted, nil
 	case "noneMissing":
+		if action.Strict {
+			return isSeen(object) && number(object, "status", "readyReplicas") >= action.Replicas, nil
+		}
 		if number(object, "status", "readyReplicas") == 0 {
 			return true, nil
 		}
