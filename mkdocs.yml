@@ -55,7 +55,8 @@ nav:
       - Status: status.md
       - Applying changes: day-two.md
       - Upgrades and rollback: upgrades.md
-      - Scaling: scaling.md
+      - Scaling and replacing servers: scaling.md
+      - Scale-down guard: guard.md
       - Backup, restore and uninstalling: backup.md
       - Monitoring and alerts: monitoring.md
       - Troubleshooting: troubleshooting.md

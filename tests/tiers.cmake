@@ -58,6 +58,7 @@ else()
 endif()
 tier_test(differential server-parity NEEDS servers LOCKS maven servers-3 COMMAND ${python} tests/differential/servers/run.py
   --pravegagen ${tool} ${server_inputs})
+tier_test(differential all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} $<IF:${thorough},--all,--seed=2>)
 tier_test(differential released-inputs COMMAND ${python} tests/differential/released.py ${tool})
 
 # Everything takes ten times as long under the sanitizers, so CI omits the property tests and most tests that start the command repeatedly.
