@@ -84,7 +84,8 @@ void check_outer_value(const Value& value, std::string_view type, const Path& pa
     }
   }
   if (type == "BudgetSpec" && value.find("minAvailable") != nullptr && value.find("maxUnavailable") != nullptr) {
-    context.error(Code::bad_overlay, path.own(), "minAvailable and maxUnavailable are both set, so the API server would reject the object",
+    context.error(Code::refused_value, path.own(),
+                  "minAvailable and maxUnavailable are both set, so the API server would reject the object",
                   "to use minAvailable, also write `maxUnavailable: null` in the overlay");
   }
 }
