@@ -199,6 +199,7 @@ CompileResult fill_defaults(const std::vector<Source>& sources, const CompileOpt
   CompileResult result;
   Run run = read(sources, options, result.diagnostics);
   complete(sources, options, run, result.diagnostics);
+  if (is_readable(result.diagnostics)) check_servers_only(sources, options, run, result.diagnostics);
   conclude(options, result.diagnostics);
   if (!result.diagnostics.has_errors()) result.output = tree_text(one_or_list(filled_resources(run)), format);
   return result;

@@ -26,7 +26,6 @@ namespace cel {
 
 // What a server cannot decide, or has decided already.
 inline constexpr ServerCheck kNeedsQuantities{{}, "CEL has quantities from Kubernetes 1.29 on, and sizes of the JVM never"};
-inline constexpr ServerCheck kCatalogue{{}, "a rule per property would cost more than a server allows"};
 inline constexpr ServerCheck kSchema{{}, "the schema says it"};
 inline constexpr ServerCheck kNeedsParsing{{}, "takes texts apart in loops, which would cost more than a server allows"};
 
