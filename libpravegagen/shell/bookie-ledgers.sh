@@ -14,7 +14,7 @@ if [ -f /var/private/tls/bookie.truststore.jks ] && [ -z "${BK_tlsTrustStore-}" 
     done >>"$BOOKIE_CONF"
 fi
 fail() {
-    printf '%s\n' "$@"
+    printf '%s\n' "$@" | grep .
     exit 1
 }
 query() {

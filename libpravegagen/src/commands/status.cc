@@ -28,6 +28,12 @@ ClusterName cluster_of(const Document& origin, const std::string& namespace_) {
   return {std::string(origin.root.text_at("kind")), namespace_, std::string(metadata == nullptr ? "" : metadata->text_at("name"))};
 }
 
+// The input describes a running cluster, so a rule for new inputs must not reject it.
+Run compiled_as_running(const std::vector<Source>& sources, CompileOptions options, Diagnostics& diagnostics) {
+  options.runs = true;
+  return compiled(sources, options, diagnostics);
+}
+
 std::vector<ExpectedWorkload> workloads_of(const Graph& graph) {
   std::vector<ExpectedWorkload> out;
   for (const ComparedObject& object : compared_objects(graph)) {
@@ -128,7 +134,7 @@ std::string spoken_names(const std::vector<ClusterStatus>& clusters) {
 Watched watch(const std::vector<Source>& sources, const CompileOptions& options, Diagnostics& diagnostics) {
   Watched out;
   if (!sources.empty()) {
-    out.expected = workloads_of(compiled(sources, options, diagnostics).graph);
+    out.expected = workloads_of(compiled_as_running(sources, options, diagnostics).graph);
   }
   conclude(options, diagnostics);
   return out;
@@ -205,7 +211,7 @@ std::vector<Value> stream_check_jobs(const Run& run) {
 
 CompileResult stream_checks(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  const Run run = compiled(sources, options, result.diagnostics);
+  const Run run = compiled_as_running(sources, options, result.diagnostics);
   if (run.program.pravega.empty() && !result.diagnostics.has_errors())
     report_nothing("the stream check requires a PravegaCluster, but the input has none", "", result.diagnostics);
   conclude(options, result.diagnostics);

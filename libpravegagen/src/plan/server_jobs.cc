@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "compare/object_shapes.h"
 #include "compare/own_job.h"
 #include "compare/workload_change.h"
 #include "graph/images.h"
+#include "model/labels.h"
+#include "model/placement.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "model/zookeeper_ports.h"
@@ -59,6 +62,32 @@ void remove_claim_mounts(Value& container, const std::vector<std::string>& claim
   erase_if(mounts->items(), [&](const Value& mount) { return std::count(claims.begin(), claims.end(), mount.text_at("name")) > 0; });
 }
 
+// A Job needs the node pool and the architecture of the server. It must not need the server's zone, which may be unavailable.
+void keep_required_nodes(Value& pod) {
+  constexpr std::string_view kRequired = "requiredDuringSchedulingIgnoredDuringExecution";
+  Value required = at(pod, {"affinity", "nodeAffinity", kRequired});
+  pod.erase("affinity");
+  if (items(at(required, "nodeSelectorTerms")).empty()) return;
+  for (Value& term : required.find("nodeSelectorTerms")->items()) {
+    if (items(at(term, "matchExpressions")).empty()) continue;
+    Value::List& expressions = term.find("matchExpressions")->items();
+    erase_if(expressions, [](const Value& one) { return one.text_at("key") == placement::kZoneLabel && one.text_at("operator") == "In"; });
+    if (expressions.empty()) return;  // This alternative now allows every node.
+  }
+  pod.set("affinity", Value::map({{"nodeAffinity", Value::map({{kRequired, std::move(required)}})}}));
+}
+
+void copy_mesh_settings(const ComparedObject& set, ComparedObject& job) {
+  Value& metadata = *member_at(job.tree, "spec.template.metadata");
+  for (const std::string_view field : {"labels", "annotations"}) {
+    for (const Member& entry : members(at(set.tree, {"spec", "template", "metadata", field}))) {
+      if (!labels::is_mesh_key(entry.key)) continue;
+      if (metadata.find(field) == nullptr) metadata.set(field, Value(Value::Map()));
+      metadata.find(field)->set(entry.key, entry.value);
+    }
+  }
+}
+
 // The name is "SET-PURPOSE", with the infix before the purpose. It must fit into a label of the Job's pods.
 ComparedObject script_job(const ComparedObject& set, const std::string& infix, ScriptJob job) {
   constexpr std::size_t kLongestName = 63;
@@ -71,7 +100,8 @@ ComparedObject script_job(const ComparedObject& set, const std::string& infix, S
   remove_claim_mounts(container, claims);
 
   Value pod = at(set.tree, {"spec", "template", "spec"});
-  for (const char* field : {"affinity", "topologySpreadConstraints", "terminationGracePeriodSeconds"}) pod.erase(field);
+  for (const char* field : {"topologySpreadConstraints", "terminationGracePeriodSeconds"}) pod.erase(field);
+  keep_required_nodes(pod);
   pod.set("restartPolicy", "Never");
   pod.set("containers", Value::list({std::move(container)}));
   if (Value* init = pod.find("initContainers"); init != nullptr && init->is_list()) {
@@ -81,8 +111,10 @@ ComparedObject script_job(const ComparedObject& set, const std::string& infix, S
   Value spec = Value::map({{"backoffLimit", std::int32_t{job.retries ? 3 : 0}}});
   if (job.expires) spec.set("ttlSecondsAfterFinished", kSecondsToKeep);
   const std::string suffix = infix + "-" + job.purpose;
-  return own_job(set.namespace_, set.name.substr(0, kLongestName - suffix.size()) + suffix, job.component, set.name, std::move(pod),
-                 std::move(spec));
+  ComparedObject out = own_job(set.namespace_, set.name.substr(0, kLongestName - suffix.size()) + suffix, job.component, set.name,
+                               std::move(pod), std::move(spec));
+  copy_mesh_settings(set, out);
+  return out;
 }
 
 std::string shell_boolean(bool value) { return value ? "true" : "false"; }

@@ -83,7 +83,8 @@ class Repairs(Owner):
                 def unscheduled() -> list[str]:
                     return [pod["metadata"]["name"] for pod in self.stack.pods() if "nodeName" not in pod["spec"]]
 
-                wait_until("only the pinned pod waits for a node", 120, lambda: "" if unscheduled() == [pinned] else str(unscheduled()))
+                wait_until("all pods exist, and only the pinned one waits for a node", 300,
+                           lambda: "" if "not yet" not in self.stack.unready() and unscheduled() == [pinned] else self.stack.unready())
                 self.cluster.kubectl("uncordon", node)
                 wait_until("the pinned pod has its node", 120, lambda: "waiting" if pinned in unscheduled() else "")
                 self.cluster.kubectl("cordon", node)
@@ -127,18 +128,22 @@ class Repairs(Owner):
         return self.typist.types(f"{self.command(f'apply --yes --timeout=8m {flags}')}\n")
 
     def kill_apply(self, line: str, flags: str = "") -> None:
-        """Kills `apply` one second after it has printed the line."""
-        self.typist.types(f"rm -f log; {self.command(f'apply --yes --timeout=8m {flags}')} >log 2>&1 &\n"
-                          f"until grep -qsF {shlex.quote(line)} log; do kill -0 $! || {{ cat log; exit 1; }}; sleep 0.1; done\n"
-                          "sleep 1; kill -KILL $!\n")
+        """Kills `apply` when it has printed the line."""
+        self.typist.types(f"rm -f log; {self.command(f'apply --yes --timeout=8m {flags}')} >/dev/null 2>log &\n"
+                          f"until grep -qsF {shlex.quote(line)} log; do kill -0 $! || {{ cat log; exit 1; }}; sleep 0.05; done\n"
+                          "kill -KILL $!\n")
 
     def claims(self, part: str = "") -> dict[str, str]:
         found = (claim["metadata"] for claim in self.cluster.get("pvc")["items"])
         return {meta["name"]: meta["uid"] for meta in found if part in meta["name"] and "deletionTimestamp" not in meta}
 
+    def zookeeper(self, pod: str, command: str) -> str:
+        """On a busy machine, the client can send its request before it is connected."""
+        return self.stack.kubectl("exec", pod, "--", "bash", "-c", " || ".join([f"zkCli.sh {command}"] * 3))
+
     def cookies(self, pod: str) -> list[str]:
-        said = self.stack.kubectl("exec", "zookeeper-0", "--", "zkCli.sh", "ls", f"{LEDGERS}/cookies")
-        (line,) = [line for line in said.splitlines() if line.startswith("[")]
+        said = self.zookeeper("zookeeper-0", f"ls {LEDGERS}/cookies")
+        (line,) = [line for line in said.splitlines() if line.startswith(f"[{BOOKIE}")]
         return [cookie for cookie in line.strip("[]").split(", ") if cookie.startswith(f"{pod}-")]
 
     def status_shows(self, *texts: str) -> None:
@@ -244,7 +249,7 @@ def replace_member(site: Repairs, pod: str) -> None:
     with timed("replaced a ZooKeeper member with a lost volume"):
         site.stack.survives(repair)
     new = site.claims(pod)
-    said = site.stack.kubectl("exec", pod, "--", "bash", "-c", f"zkCli.sh config; zkCli.sh ls {LEDGERS}/cookies")
+    said = site.zookeeper(pod, "config") + site.zookeeper(pod, f"ls {LEDGERS}/cookies")
     require(new != old and said.count(":participant") == 3 and f"[{BOOKIE}-" in said, f"the member has no vote or no data:\n{said[-1500:]}")
     site.apply(f"--replace={pod}")
     require(site.claims(pod) == new, "a second --replace deleted the new volume")
@@ -256,7 +261,7 @@ def refuse_data_loss(site: Repairs) -> None:
         site.delete_volumes("ledger", *pods)
         site.status_shows(*(f"--replace={pod}" for pod in pods))
         before = site.claims()
-        said = site.typist.types(f"{site.command(f'apply --yes --replace={pods[0]}')} && exit 1 || true\n")
+        said = site.typist.types(f"{site.command(f'apply --yes --replace={pods[0]}')} 2>&1 && exit 1 || true\n")
         require("PVG1915" in said and "no surviving replica" in said and site.claims() == before, said)
     with timed("both were replaced after --accept"):
         site.apply(" ".join(f"--replace={pod} --accept=PVG1915=Pod/{pod}" for pod in pods))
