@@ -6,6 +6,7 @@
 
 #include "resolve/hardened.h"
 #include "resolve/network.h"
+#include "resolve/pod_parts.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -25,7 +26,8 @@ void annotate_account(const std::optional<TextMap>& annotations, WorkloadModel& 
 }
 
 // Like zookeeper-operator, hardened mode creates the ServiceAccount that a ZookeeperCluster specifies. Other pods may use it too, so
-// it keeps the Kubernetes default for automountServiceAccountToken. Components that share a ServiceAccount get only one object.
+// it keeps the pull secrets and the Kubernetes default for automountServiceAccountToken. Components that share a ServiceAccount get only
+// one object.
 void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, WorkloadModel& workload) {
   if (workload.makes_account || workload.service_account == "default" || !pod.create_service_account.value_or(true)) return;
   const auto creates_it = [&](const WorkloadModel& other) {
@@ -38,7 +40,8 @@ void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, Worklo
   for (const PravegaModel& pravega : model.pravega) {
     if (creates_it(pravega.controller.workload) || creates_it(pravega.segment_store.workload)) return;
   }
-  workload.makes_account = ServiceAccountModel{workload.service_account, workload.labels.object, {}, {}, {}};
+  Value pull_secrets = detail::pass_through(pod.image_pull_secrets, "[]LocalObjectReference", PassThroughAge::zookeeper_operator);
+  workload.makes_account = ServiceAccountModel{workload.service_account, workload.labels.object, {}, std::move(pull_secrets), {}};
 }
 
 Model resolve_hardened(const Program& program, const Links& links, const Platform& platform) {
