@@ -50,6 +50,8 @@ tier_test(differential pass-through-parity NEEDS go COMMAND ${python} tests/diff
   $<TARGET_FILE:pass_through_parity_driver> --require-go --count $<IF:${thorough},30000,10000>)
 tier_test(differential reader-parity NEEDS go COMMAND ${python} tests/differential/reader/run.py --reader $<TARGET_FILE:reader_parity>
   $<${thorough}:--count=250000> $<${thorough}:--seed=2>)
+tier_test(differential pod-security NEEDS go COMMAND ${python} tests/differential/pod-security/run.py ${tool})
+tier_test(differential zoo-cfg NEEDS servers COMMAND ${python} tests/differential/zoo-cfg/run.py ${tool})
 tier_test(differential start-scripts NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/start_scripts.py ${tool})
 if(PRAVEGAGEN_THOROUGH)
   set(server_inputs --count 30000)

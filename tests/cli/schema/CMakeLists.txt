@@ -3,3 +3,7 @@ pravegagen_script_test(schema schema ${CMAKE_CURRENT_SOURCE_DIR}/run.py $<TARGET
 pravegagen_script_test(stages schema ${CMAKE_CURRENT_SOURCE_DIR}/stages.py $<TARGET_FILE:pravegagen>)
 pravegagen_script_test(types schema ${PROJECT_SOURCE_DIR}/scripts/generate/binding-types $<TARGET_FILE:pravegagen> --check)
 pravegagen_script_test(field-defaults schema ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:pravegagen>)
+# Python cannot load a library that is built with a sanitizer.
+if(NOT PRAVEGAGEN_SANITIZE)
+  pravegagen_script_test(no-drop schema ${CMAKE_CURRENT_SOURCE_DIR}/no_drop.py $<TARGET_FILE:pravegagen_shared>)
+endif()

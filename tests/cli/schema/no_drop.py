@@ -1,0 +1,300 @@
+"""no_drop.py LIBRARY: checks that no field of the four kinds is ignored silently.
+
+The fields come from the JSON Schema, so a new field is covered without a change here. On each base deployment, each field is set to
+several values. Each value except the current one must change the rendered manifests or cause a diagnostic about the field.
+LIBRARY is libpravegagen.so, which renders all inputs in this process.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import functools
+import json
+import re
+import sys
+from collections import Counter
+from typing import NamedTuple
+
+API_VERSIONS = {
+    "RenderConfig": "pravegagen.io/v1alpha1",
+    "ZookeeperCluster": "zookeeper.pravega.io/v1beta1",
+    "BookkeeperCluster": "bookkeeper.pravega.io/v1alpha1",
+    "PravegaCluster": "pravega.pravega.io/v1beta1",
+}
+CONFIG, ZK, BK, PK = (kind + ".spec" for kind in API_VERSIONS)
+PRAVEGA = PK + ".pravega"
+STORAGE = PRAVEGA + ".longtermStorage"
+
+# A field can be silent only if it matches a row: (the field's path, the bases, the reason). Each row must be needed.
+EXCEPTIONS = [
+    (r"kubernetesCluster|lint\.waivers", ".*", "Only --fleet and lint read these fields."),
+    (r"kubernetesVersion", ".*", "It selects the API version against which the input is checked. The manifests suit every version."),
+    (r"spec\.(nodes|zones|clusterDomain)", ".*", "These facts about the cluster matter only if a rule or an address depends on them."),
+    (r"podSecurity", ".*", "The generated pods meet both restricted and baseline. The level selects the checks of the user's containers."),
+    (r"spec\.for", ".*", "Some tools need no annotations."),
+    (r"storage\.layout", ".*", "With one directory of each type, both layouts produce the same volumes."),
+    (r"blockOwnerDeletion|upgradeTimeout|rollbacktimeout|reclaimPolicy", "operator", "A running operator reads these fields."),
+]
+
+CLAIM = {STORAGE + ".filesystem.persistentVolumeClaim": {"claimName": "streams"}}
+BASES = {
+    "minimal": {},
+    "zones": {
+        CONFIG + ".zones": ["a", "b", "c"],
+        ZK + ".image": {"repository": "zookeeper", "tag": "3.9.6"},
+        BK + ".image.imageSpec": {"repository": "apache/bookkeeper", "pullPolicy": "IfNotPresent"},
+        BK + ".version": "4.17.3",
+        BK + ".replicas": 6,
+        BK + ".rackAwareness.zones": ["a", "b", "c"],
+        BK + ".options": {"ledgerDirectories": "/bk/a,/bk/b"},
+        STORAGE + ".s3": {"bucket": "streams", "credentialsSecret": "s3"},
+    },
+    "secure": CLAIM
+    | {
+        CONFIG + ".certManager": {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "stores"}},
+        CONFIG + ".for": "argocd",
+        ZK + ".tls.secretName": "zk-tls",
+        ZK + ".pod.serviceAccountName": "zk-runner",
+        BK + ".serviceAccountName": "bk-runner",
+        PK + ".tls.static": {"controllerSecret": "controller-tls", "segmentStoreSecret": "store-tls"},
+        PK + ".authentication": {"enabled": True, "controllerTokenSecret": "token", "segmentStoreTokenSecret": "token"},
+        PRAVEGA + ".controllerServiceAccountName": "controller",
+        PRAVEGA + ".segmentStoreServiceAccountName": "store",
+        PRAVEGA + ".metrics": {"provider": "influxdb", "host": "influx"},
+        BK + ".metrics": {"provider": "graphite", "host": "graphite"},
+    },
+    "external": CLAIM
+    | {
+        CONFIG + ".networkPolicy": {"enabled": True, "apiServer": ["10.0.0.1/32"]},
+        CONFIG + ".monitoring": {"podMonitor": True, "rules": True},
+        CONFIG + ".autoscaling.segmentStore": {"min": 2, "max": 4},
+        ZK + ".externalAccess": "LoadBalancer",
+        BK + ".metrics": {},
+        PK + ".externalAccess": {"enabled": True, "domainName": "streams.example"},
+        PRAVEGA + ".metrics": {},
+        PRAVEGA + ".segmentStoreLoadBalancerIP": "10.0.0.9",
+    },
+    "one-node": {
+        CONFIG + ".nodes": 1,
+        CONFIG + ".podSecurity": "privileged",
+        ZK + ".replicas": 1,
+        ZK + ".storageType": "ephemeral",
+        BK + ".replicas": 3,
+        PRAVEGA + ".controllerReplicas": 1,
+        PRAVEGA + ".segmentStoreReplicas": 1,
+        STORAGE + ".hdfs": {"uri": "hdfs://hdfs:8020", "root": "/streams"},
+    },
+    "operator": CLAIM
+    | {
+        CONFIG + ".mode": "operator",
+        BK + ".version": "0.13.0",
+        PK + ".version": "0.13.0",
+        PRAVEGA + ".controllerReplicas": 2,
+        PRAVEGA + ".segmentStoreReplicas": 3,
+        PRAVEGA + ".segmentStoreResources": {"limits": {"cpu": "1", "memory": "8Gi"}},
+        PRAVEGA + ".segmentStoreJVMOptions": ["-Xmx1g", "-XX:MaxDirectMemorySize=2g"],
+        PRAVEGA + ".options": {"pravegaservice.cache.size.max": "1073741824"},
+    },
+}
+
+# The fields below these paths need siblings that the schema does not require.
+SIBLINGS = {
+    STORAGE + ".s3": {"credentialsSecret": "keys"},
+    STORAGE + ".ecs": {"configUri": "http://ecs:9020", "bucket": "streams", "credentials": "keys"},
+    STORAGE + ".hdfs": {"uri": "hdfs://hdfs:8020"},
+    CONFIG + ".autoscaling.controller": {"min": 2, "max": 20},
+    CONFIG + ".autoscaling.segmentStore": {"min": 2, "max": 20},
+    BK + ".image.imageSpec": {"repository": "pravega/bookkeeper", "pullPolicy": "IfNotPresent"},
+}
+# Only one member of these objects can be set.
+ALTERNATIVES = (STORAGE, STORAGE + ".filesystem")
+
+NODE_TERM = {"matchExpressions": [{"key": "pool", "operator": "In", "values": ["streams"]}]}
+# A value for each Kubernetes type and each kind of property map.
+TYPE_SAMPLES = {
+    "Affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [NODE_TERM]}}},
+    "BookKeeperProperties": {"flushInterval": "12345"},
+    "Container": {"name": "extra", "image": "extra:1"},
+    "ContainerPort": {"name": "client", "containerPort": 2182},
+    "EmptyDirVolumeSource": {"sizeLimit": "7Gi"},
+    "EnvVar": {"name": "EXTRA", "value": "1"},
+    "LocalObjectReference": {"name": "extra"},
+    "PersistentVolumeClaimSpec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "77Gi"}}},
+    "PersistentVolumeClaimVolumeSource": {"claimName": "extra"},
+    "PodSecurityContext": {"fsGroup": 77},
+    "PodTemplateSpecPatch": {"spec": {"schedulerName": "extra"}},
+    "PravegaProperties": {"pravegaservice.cache.size.max": "777777777"},
+    "ResourceRequirements": {"limits": {"cpu": "3", "memory": "7Gi"}},
+    "Toleration": {"key": "extra", "operator": "Exists"},
+    "TopologySpreadConstraint": {"maxSkew": 2, "topologyKey": "rack", "whenUnsatisfiable": "ScheduleAnyway", "labelSelector": {}},
+    "Volume": {"name": "extra", "emptyDir": {}},
+    "VolumeMount": {"name": "data", "mountPath": "/extra"},
+    "ZooKeeperProperties": {"cnxTimeout": "7777"},
+}
+# Values for the fields that need a format or a range, by a pattern of the path's end. The first match is used.
+FIELD_SAMPLES = {
+    r"kubernetesVersion": ["1.31"],
+    r"images\.digests": [{"pravega/pravega:0.13.0": "sha256:" + "7" * 64}],
+    r"apiServer": [["10.7.7.7/32"]],
+    r"(spec|rackAwareness)\.zones": [["x", "y"]],
+    r"waivers": [[{"check": "L12", "reason": "extra"}]],
+    r"survives\.(?!writes)\w+": [77],
+    r"version": ["0.12.0"],
+    r"image\.tag": ["3.9.5", "0.2.13"],
+    r"storageType": ["persistence", "ephemeral"],
+    r"externalAccess\.type|ExtServiceType": ["LoadBalancer", "NodePort"],
+    r"TrafficPolicy": ["Local", "Cluster"],
+    r"LoadBalancerIP": ["10.7.7.7"],
+    r"reservedPortList": [["12346"]],
+    r"(zookeeper|bookkeeper)Uri": ["extra:2181"],
+    r"[uU]ri|endpoint": ["https://extra.example"],
+    r"[pP]ath|root|\.source": ["/extra"],
+    r"nfs\.size": ["77Gi"],
+    r"controllerjvmOptions|segmentStoreJVMOptions": [["-Xmx777m", "-XX:MaxDirectMemorySize=2g"]],
+    r"Opts": [["-Dextra=1"]],
+    r"plugins\.images": [["extra:1"]],
+    r"SessionTimeout": [7777],
+    r"max(Unavailable\w+|)": [2, 17],
+}
+# These codes would mean that a sample above is malformed.
+BAD_SAMPLE = {"PVG1203", "PVG1206"}
+
+LIBRARY = ctypes.CDLL(sys.argv[1])
+
+
+class Text(ctypes.Structure):
+    _fields_ = (("data", ctypes.c_void_p), ("size", ctypes.c_size_t))
+
+
+def call(action, text="", **request):
+    """Returns the response and the output of one call."""
+    data = (json.dumps({"action": action, **request}) + "\n" + text).encode()
+    result, answer = ctypes.c_void_p(), Text()
+    LIBRARY.pvg_call(data, ctypes.c_size_t(len(data)), ctypes.byref(result))
+    LIBRARY.pvg_result_answer(result, ctypes.byref(answer))
+    head, _, output = ctypes.string_at(answer.data, answer.size).partition(b"\n")
+    LIBRARY.pvg_result_free(result)
+    return json.loads(head), output
+
+
+class Outcome(NamedTuple):
+    output: int | None  # A hash of the manifests, or None if the input was rejected.
+    diagnostics: frozenset
+
+
+@functools.cache
+def render_text(text):
+    head, output = call("render", text, inputs=[{"name": "input"}], options={"output": "json"})
+    found = frozenset((one["code"], one["path"], one["message"]) for one in head["diagnostics"])
+    return Outcome(hash(output) if head["status"] == 0 else None, found)
+
+
+def with_setting(documents, path, value):
+    """Returns a copy of the documents with one field set."""
+    key, _, rest = path.partition(".")
+    return documents | {key: with_setting(documents.get(key, {}), rest, value) if rest else value}
+
+
+def value_at(documents, path):
+    return functools.reduce(lambda node, key: node.get(key) if isinstance(node, dict) else None, path.split("."), documents)
+
+
+def render(documents):
+    return render_text("\n---\n".join(json.dumps(document) for document in documents.values()))
+
+
+def deployment(settings):
+    documents = {kind: {"apiVersion": version, "kind": kind, "metadata": {"name": kind[:2].lower()}} for kind, version in API_VERSIONS.items()}
+    for path, value in ({CONFIG + ".namespace": "streams"} | settings).items():
+        documents = with_setting(documents, path, value)
+    return documents
+
+
+def samples(path, schema):
+    """Returns valid values for a field. At most one of them is the default."""
+    for pattern, values in FIELD_SAMPLES.items():
+        if re.search(f"({pattern})$", path):
+            return values
+    if "$ref" in schema:
+        return [TYPE_SAMPLES[schema["$ref"].rpartition("/")[2]]]
+    if "enum" in schema:
+        return [choice for choice in schema["enum"] if choice]
+    kind = schema["type"] if isinstance(schema["type"], str) else schema["type"][0]
+    if kind == "array":
+        return [[value] for value in samples(path + "[]", schema["items"])]
+    if "properties" in schema:
+        return [{name: samples(f"{path}.{name}", schema["properties"][name])[0] for name in schema.get("required", [])}]
+    return {"boolean": [False, True], "integer": [7], "string": ["extra"], "object": [{"extra": "1"}]}[kind]
+
+
+def fields(path, schema, parents=()):
+    """Yields (path, schema, the enclosing objects) for each field that has no fields of its own."""
+    if "properties" not in schema:
+        yield path, schema, parents
+    for name, field in schema.get("properties", {}).items():
+        if not field.get("deprecated"):
+            yield from fields(f"{path}.{name}", field, (*parents, (path, schema)))
+
+
+def with_parents(documents, path, parents):
+    """Adds the objects around a field, with their required members."""
+    for parent, schema in parents:
+        present = value_at(documents, parent)
+        if present is None:
+            required = json.dumps(samples(parent, schema)[0]).replace("extra", "other")
+            present = json.loads(required) | SIBLINGS.get(parent, {})
+        if parent in ALTERNATIVES:
+            present = {name: value for name, value in present.items() if f"{path}.".startswith(f"{parent}.{name}.")}
+        documents = with_setting(documents, parent, present)
+    return documents
+
+
+def verdict(base, path, schema, parents):
+    """Returns "silent", "changed", "diagnosed", or "masked" if another error rejects the input whatever the value is."""
+    context = with_parents(base, path, parents)
+    before = render(context)
+    own = path.partition(".")[2] + "."
+    results = []
+    for value in samples(path, schema):
+        after = render(with_setting(context, path, value))
+        if malformed := [one for one in after.diagnostics if one[0] in BAD_SAMPLE]:
+            sys.exit(f"{path}: the sample {value} is malformed: {malformed}")
+        # A diagnostic about an enclosing object counts too, unless the base deployment already has it.
+        about_parent = any(own.startswith(one[1] + ".") for one in after.diagnostics - render(base).diagnostics)
+        if after.output not in (None, before.output):
+            results.append("changed")
+        elif about_parent or after.diagnostics - before.diagnostics:
+            results.append("diagnosed")
+        elif value != value_at(context, path):
+            results.append("masked" if after.output is None else "silent")
+    # One silent value can be the default, but only if the field is unset and another value has an effect.
+    if "silent" in results and len(results) > 1 and value_at(context, path) is None:
+        results.remove("silent")
+    return next((result for result in ("silent", "changed", "diagnosed") if result in results), "masked")
+
+
+def main():
+    schemas = {kind: json.loads(call("schema", arguments=[kind])[1]) for kind in API_VERSIONS}
+    all_fields = [field for kind, schema in schemas.items() for field in fields(kind + ".spec", schema["properties"]["spec"])]
+    bases = {name: deployment(settings) for name, settings in BASES.items()}
+    problems = [f"the base {name} is rejected: {render(base).diagnostics}" for name, base in bases.items() if render(base).output is None]
+    counts, used = Counter(), set()
+    for path, schema, parents in all_fields:
+        verdicts = {name: verdict(base, path, schema, parents) for name, base in bases.items()}
+        counts.update(verdicts.values())
+        if set(verdicts.values()) == {"masked"}:
+            problems.append(f"{path}: not tested, because another error rejects every input")
+        for name in (name for name, result in verdicts.items() if result == "silent"):
+            rows = {row for row in EXCEPTIONS if re.search(f"({row[0]})$", path) and re.fullmatch(row[1], name)}
+            used |= rows
+            if not rows:
+                problems.append(f"{path}: on the base {name}, a value changes nothing and causes no diagnostic")
+    problems += [f"the exception for {row[0]} is no longer needed" for row in EXCEPTIONS if row not in used]
+    if len(all_fields) < 250:
+        problems.append(f"only {len(all_fields)} fields were found; has the format of the schema changed?")
+    print(f"{len(all_fields)} fields on {len(bases)} bases, {render_text.cache_info().currsize} inputs: {dict(counts)}")
+    sys.exit("\n".join(problems) or None)
+
+
+if __name__ == "__main__":
+    main()
