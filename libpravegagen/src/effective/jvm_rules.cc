@@ -27,7 +27,9 @@ JavaFlags java_flags(const CheckedServer& server) {
     if (!option.name.empty()) continue;
     // jvm_problems() skips an option that contains a variable.
     const bool is_opaque = !option.known || option.secret || option.value.starts_with('@') || option.value.find("$(") != std::string::npos;
-    out.texts.push_back(is_opaque ? "${}" : option.value);
+    // An unknown option that could be -Xmx replaces the heap size before it.
+    const std::string& text = option.known ? option.value : option.reference;
+    out.texts.push_back(!is_opaque ? text : memory::sets_heap(text) || (!option.known && !text.starts_with('-')) ? "-Xmx${}" : "${}");
     out.causes.push_back(is_opaque ? Cause() : server.cause_of_option(option));
   }
   return out;

@@ -142,12 +142,15 @@ class Relations {
     std::string_view needed = relation.needed;
     const bool excludes = needed.starts_with(kNot);
     if (excludes) needed.remove_prefix(kNot.size());
-    report(server_.run, subject != nullptr ? subject->cause : direct_cause_, server_.harm(), Code::property_relation,
-           (subject != nullptr ? printable_value(*subject->setting) : spoken(kDirect)) +
-               (others.empty() ? " is not allowed" : " conflicts with " + others) + ": the server does not start " +
-               (excludes ? "if " : "unless ") + in_words(needed),
-           subject != nullptr ? hint(relation, *subject) : "set the size in the resource's JVM options, from which other sizes are derived",
-           subject != nullptr && subject->setting->secret);
+    const std::string problem = (others.empty() ? " is not allowed" : " conflicts with " + others) + ": the server does not start " +
+                                (excludes ? "if " : "unless ") + in_words(needed);
+    if (subject != nullptr) {
+      report_property(server_, *subject, server_.harm(), Code::property_relation, printable_value(*subject->setting) + problem,
+                      hint(relation, *subject));
+    } else {
+      report(server_.run, direct_cause_, server_.harm(), Code::property_relation, spoken(kDirect) + problem,
+             "set the size in the resource's JVM options, from which other sizes are derived");
+    }
   }
 
   const CheckedServer& server_;

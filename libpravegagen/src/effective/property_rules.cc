@@ -76,8 +76,8 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   if (auto problem = forbidden_property(property, setting.value)) {
     // An overlay that changes a port can change the Services and probes too.
     const bool may_work = property.effect == Effect::fixed && active.cause.route == Cause::Route::overlay;
-    report(server.run, active.cause, may_work ? Severity::warning : server.harm(), Code::forbidden_property, std::move(problem->message),
-           std::move(problem->hint), setting.secret);
+    report_property(server, active, may_work ? Severity::warning : server.harm(), Code::forbidden_property, problem->message,
+                    std::move(problem->hint));
   }
   const auto* harmful = std::ranges::find(kHarmfulValues, property.key(), &HarmfulValue::key);
   if (harmful == std::end(kHarmfulValues)) return;
@@ -90,8 +90,8 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   const Value& probe = at(*server.config.container, {"readinessProbe", "httpGet"});
   const bool probe_works = property.key() == "httpServerTlsEnable" && (probe.is_null() || probe.text_at("scheme") == "HTTPS");
   if (!matches || admits_addresses || probe_works) return;
-  report(server.run, active.cause, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, std::string(harmful->message),
-         "remove this option", setting.secret);
+  report_property(server, active, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, harmful->message,
+                  "remove this option");
 }
 
 // The operators' webhooks parse these values, and the rules that mirror them report a value that is not a number.
@@ -159,14 +159,30 @@ void check_overridden(const CheckedServer& server, const Setting& setting) {
                            : other.document  ? other.path().text() + " overrides it"
                            : other           ? "an overlay overrides it"
                                              : "the generated configuration overrides it";
-    reason = {"this value of " + setting.spelling + " has no effect: " + by,
+    reason = {"this value has no effect: " + by,
               other ? "set the property in only one place" : "set the property in " + std::string(property_home(server.config.product))};
   }
-  report(server.run, cause, Severity::warning, Code::property_without_effect, std::move(reason->message), std::move(reason->hint),
-         setting.secret);
+  report_property(server, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message, std::move(reason->hint));
+}
+
+// A default replaces some options if they are empty, which would hide the mistake.
+void check_replaced_option(const CheckedServer& server, const Setting& setting) {
+  const Value* written = server.input.options.find(setting.spelling);
+  if (written == nullptr || *written != Value("") || !property_value_problem(*setting.found.property, "")) return;
+  report(server.run, {Cause::Route::option, &server.input.document, written}, server.harm(), Code::property_type,
+         "an empty text is not a valid value for this property", "set a value, or remove this option to use the default");
 }
 
 }  // namespace
+
+void report_property(const CheckedServer& server, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
+                     std::string hint) {
+  const Setting& setting = *active.setting;
+  // A variable can contain several properties.
+  const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
+  report(server.run, active.cause, severity, code, concat({needs_name ? setting.spelling + ": " : "", message}), std::move(hint),
+         setting.secret || is_secret_key(setting.spelling));
+}
 
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules) {
   const Setting& setting = *active.setting;
@@ -179,11 +195,8 @@ void check_property_value(const CheckedServer& server, const ActiveProperty& act
     problem->code = problem->code == Code::property_type ? Code::wrong_type : Code::out_of_range;
   }
   if (!problem->meant.empty() && !rules.secret) problem->hint = value_hint(active.cause, setting, problem->meant);
-  // A variable can contain several properties.
-  const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
-  report(server.run, active.cause, problem->stops ? server.harm() : Severity::warning, problem->code,
-         concat({needs_name ? setting.spelling + ": " : "", problem->message, problem->stops ? "; the server would not start" : ""}),
-         std::move(problem->hint), setting.secret || is_secret_key(setting.spelling));
+  report_property(server, active, problem->stops ? server.harm() : Severity::warning, problem->code,
+                  problem->message + (problem->stops ? "; the server would not start" : ""), std::move(problem->hint));
 }
 
 std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
@@ -202,7 +215,7 @@ std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
     const bool reports_name = cause && !cause.has_checked_name();
     if (auto reason = cause ? reason_ignored(config, setting, cause) : std::nullopt) {
       if (reports_name)
-        report(server.run, cause, Severity::warning, Code::property_without_effect, reason->message, reason->hint, setting.secret);
+        report_property(server, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message, reason->hint);
       continue;
     }
     if (!is_read_by(property, config.component)) {
@@ -215,6 +228,7 @@ std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
       continue;
     }
     const ActiveProperty& active = out.emplace_back(ActiveProperty{&setting, std::move(cause)});
+    if (!active.cause && property.effect == Effect::works) check_replaced_option(server, setting);
     if (!active.cause || !setting.known) continue;
     if (!property.needs().starts_with(kTyped)) check_property_value(server, active, property);
     check_harm(server, active);

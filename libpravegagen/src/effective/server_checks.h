@@ -24,6 +24,10 @@ struct ActiveProperty {
 // Checks each property that the user set, and returns all active properties (property_rules.cc).
 [[nodiscard]] std::vector<ActiveProperty> check_properties(const CheckedServer& server);
 
+// Reports at the cause of a property, and names the property if the input line does not (property_rules.cc).
+void report_property(const CheckedServer& server, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
+                     std::string hint);
+
 // Reports what is wrong with the value of a property, as `rules` defines it (property_rules.cc).
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules);
 

@@ -181,7 +181,7 @@ class StartScript {
           if (const Setting* source = find_setting(secrets, words.substr(variable, words.find('"', variable) - variable))) {
             option.origin = source->origin;
           }
-          add_option(std::move(option));
+          if (!option.value.starts_with('@')) add_option(std::move(option));
         }
       }
       return true;
