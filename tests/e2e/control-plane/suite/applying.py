@@ -148,7 +148,7 @@ def run(plane: Any, report: Any, pravegagen: str, folder: str) -> None:
     with concurrent.futures.ThreadPoolExecutor(3) as pool:
         others = {"a change keeps a loadBalancerClass, and the teardown script ignores kuberc": pool.submit(load_balancer_class, space_of("admission")),
                   **{f"{helm}: upgrade after a plan": pool.submit(helm_release, space_of(helm), helm) for helm in ("helm3", "helm4")}}
-        space = space_of("apply")
+        space = space_of("changes")  # The kubectl wrapper would count every command in a namespace named "apply" as a write.
         if all(checked(report, f"apply{', killed' * is_killed}: {name}", functools.partial(change, space, changes, is_killed))
                for name, is_killed, changes in STEPS):
             checked(report, "apply, killed: restart", lambda: restart(space))
