@@ -4,14 +4,14 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-LAST = 42
+LAST = 48
 
 
 def main():
     rows = re.findall(r"(?m)^\| (R\d\d) \| .* \| (.*) \|$", (ROOT / "tests" / "requirements.md").read_text())
     problems = []
     if [number for number, _ in rows] != [f"R{i:02}" for i in range(1, LAST + 1)]:
-        problems.append("the numbers are not R01 to R42, each once")
+        problems.append(f"the numbers are not R01 to R{LAST}, each once")
     for number, shown in rows:
         paths = [ROOT / path for path in re.findall(r"`([^`]+)`", shown)]
         paths += [(ROOT / "tests" / path).resolve() for path in re.findall(r"\]\(([^)#]+)", shown)]

@@ -19,7 +19,7 @@ TEST(Codes, EachIsInACase) {
     // Its smallest input has a million values; tests/unit/value has it.
     if (facts.code == Code::too_large) continue;
     // Nothing that is rendered has them; tests/cli has them.
-    if (facts.code == Code::unknown_question || facts.code == Code::image_without_fixes) continue;
+    if (facts.code == Code::unknown_question || facts.code == Code::image_without_fixes || facts.code == Code::last_replica) continue;
     EXPECT_NE(all.find("[" + code_text(facts.code) + "]"), std::string::npos)
         << code_text(facts.code) << " (" << facts.name << ") is in no case of golden/";
   }

@@ -238,7 +238,9 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
 
 CompileResult plan_teardown(const std::vector<Source>& sources, const CompileOptions& options, bool delete_data, OutputFormat format) {
   CompileResult result;
-  const Run run = compiled(sources, options, result.diagnostics);
+  CompileOptions running = options;
+  running.runs = true;  // The rules for a server's configuration must not prevent its removal.
+  const Run run = compiled(sources, running, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<ComparedObject> objects = compared_objects(run.graph);

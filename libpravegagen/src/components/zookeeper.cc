@@ -81,9 +81,7 @@ kube::PodTemplate size_pod(const ZookeeperSizeJobModel& job, const WorkloadModel
   pod.spec.automount_service_account_token = false;
   pod.spec.enable_service_links = false;
   pod.spec.image_pull_secrets = workload.image_pull_secrets;
-  pod.spec.security_context = job.pod_security_context;
-  pod.spec.tolerations = workload.pass_through.tolerations;
-  pod.spec.node_selector = workload.pass_through.node_selector;
+  build::inherit_pod_settings(workload, pod);
   return pod;
 }
 

@@ -422,7 +422,6 @@ struct ZookeeperSizeJobModel {
   TextMap labels;
   std::string script;
   Value resources;
-  Value pod_security_context;
   std::int32_t backoff_limit = 0;
   std::optional<std::int32_t> ttl_seconds_after_finished;
 };

@@ -42,7 +42,7 @@ class Replacement {
  public:
   Replacement(const ServerPod& pod, const RolloutInput& input, const LiveState& live)
       : pod_(pod), input_(input), live_(live), name_(pod.name()), is_bookie_(is_bookies(pod.set)) {
-    loss_ = {Risk::data_loss, Code{1915}, "Pod/" + name_, {}, "entries that have no surviving replica are lost", {}};
+    loss_ = {Risk::data_loss, Code::last_replica, "Pod/" + name_, {}, "entries that have no surviving replica are lost", {}};
     accepts_loss_ = is_bookie_ && std::count(input.accepted.begin(), input.accepted.end(), loss_.name()) > 0;
   }
 
@@ -125,7 +125,7 @@ class Replacement {
 
   bool add_blocker(Stages& stages) const {
     const auto block = [&](std::string message, std::string hint) {
-      stages.blockers.push_back({Risk::forbidden, Code{1915}, loss_.object, {}, std::move(message), std::move(hint)});
+      stages.blockers.push_back({Risk::forbidden, Code::last_replica, loss_.object, {}, std::move(message), std::move(hint)});
       return true;
     };
     const std::vector<std::string> claims = pod_.claims();

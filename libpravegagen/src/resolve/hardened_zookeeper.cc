@@ -247,7 +247,6 @@ ZookeeperSizeJobModel size_job(const ZookeeperResource& resource, const Zookeepe
   if (platform.tool == Tool::argocd) job.script = "timeout 300 bash -c " + scripts::quoted(job.script) + " || [ $? = 124 ]\n";
   static const Value kResources = hardened::resources({"50m", "500m", "512Mi"});
   job.resources = kResources;
-  job.pod_security_context = security::pod_context_without_volumes(platform);
   constexpr std::int32_t kAttempts = 10;
   constexpr std::int32_t kKeptSeconds = 600;
   job.backoff_limit = kAttempts;
