@@ -13,8 +13,6 @@ namespace cli {
 
 namespace {
 
-using Json = nlohmann::json;
-
 // Prints one line for each response body. It runs inside the pod, because NetworkPolicies close the port to other clients.
 constexpr const char* kQueryBookie = R"(for path in 'bookie/list_bookies?type=ro' autorecovery/list_under_replicated_ledger; do
   exec 3<>"/dev/tcp/localhost/${BK_httpServerPort:-8080}" || exit
@@ -41,30 +39,31 @@ std::string query(std::vector<std::string> words, const std::string& namespace_,
 }
 
 // Adds the answers of one bookie to the document. Returns the problem, or an empty string on success.
-std::string query_bookie(const std::string& pod, const std::string& namespace_, Json& health) {
+std::string query_bookie(const std::string& pod, const std::string& namespace_, nlohmann::json& health) {
   std::string output;
   std::string error = query({"exec", pod, "-c", "bookie", "--", "bash", "-c", kQueryBookie}, namespace_, output);
   if (!error.empty()) return error;
   const std::size_t line_end = std::min(output.size(), output.find('\n'));
-  const Json bookies = Json::parse(output.substr(0, line_end), nullptr, false);
+  const nlohmann::json bookies = nlohmann::json::parse(output.substr(0, line_end), nullptr, false);
   const std::string second = output.substr(std::min(output.size(), line_end + 1));
   // BookKeeper uses the status 404 both for an empty list and for an error, so only this text identifies the empty list.
-  const Json ledgers = second.starts_with("No under replicated ledgers found") ? Json::array() : Json::parse(second, nullptr, false);
+  const nlohmann::json ledgers =
+      second.starts_with("No under replicated ledgers found") ? nlohmann::json::array() : nlohmann::json::parse(second, nullptr, false);
   if (!bookies.is_object() || !ledgers.is_array()) return "unexpected response from the HTTP server of the bookie";
-  health["readOnlyBookies"] = Json::array();
+  health["readOnlyBookies"] = nlohmann::json::array();
   for (const auto& bookie : bookies.items()) health["readOnlyBookies"].push_back(bookie.key());
   health["underReplicatedLedgers"] = ledgers.size();
   return {};
 }
 
-Json bookie_health(const Json& cluster) {
+nlohmann::json bookie_health(const nlohmann::json& cluster) {
   constexpr std::size_t kMostAttempts = 2;
   const std::string namespace_ = cluster.at("namespace");
-  Json health = {{"apiVersion", "pravegagen.io/v1alpha1"},
-                 {"kind", "BookieHealth"},
-                 {"metadata", {{"name", cluster.at("name")}, {"namespace", namespace_}}},
-                 {"error", "no bookie is ready"}};
-  const Json& pods = cluster.at("status").at("members").at("ready");
+  nlohmann::json health = {{"apiVersion", "pravegagen.io/v1alpha1"},
+                           {"kind", "BookieHealth"},
+                           {"metadata", {{"name", cluster.at("name")}, {"namespace", namespace_}}},
+                           {"error", "no bookie is ready"}};
+  const nlohmann::json& pods = cluster.at("status").at("members").at("ready");
   for (std::size_t i = 0; i < std::min(pods.size(), kMostAttempts); ++i) {
     const std::string pod = pods.at(i);
     const std::string error = query_bookie(pod, namespace_, health);
@@ -84,15 +83,15 @@ void read_data_health(std::string_view status, const ReadStream& read) {
     read(stream, text);
     read(stream, {});
   };
-  const Json clusters = Json::parse(status, nullptr, false);
+  const nlohmann::json clusters = nlohmann::json::parse(status, nullptr, false);
   if (!clusters.is_object()) return;
   std::set<std::string> with_unbound_claims;
-  for (const Json& cluster : clusters.at("clusters")) {
-    for (const Json& finding : cluster.at("findings")) {
+  for (const nlohmann::json& cluster : clusters.at("clusters")) {
+    for (const nlohmann::json& finding : cluster.at("findings")) {
       if (finding.at("reason") == "Unbound") with_unbound_claims.insert(cluster.at("namespace").get<std::string>());
     }
     if (cluster.at("kind") != "BookkeeperCluster") continue;
-    read_all("bookies", bookie_health(cluster).dump(-1, ' ', false, Json::error_handler_t::replace));
+    read_all("bookies", bookie_health(cluster).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
   }
   for (const std::string& namespace_ : with_unbound_claims) {
     std::string events;

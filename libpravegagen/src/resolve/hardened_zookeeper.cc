@@ -5,7 +5,6 @@
 #include "model/official_zookeeper.h"
 #include "model/placement.h"
 #include "model/scripts.h"
-#include "model/security.h"
 #include "model/zookeeper_config.h"
 #include "model/zookeeper_ports.h"
 #include "resolve/certificate_restart.h"
