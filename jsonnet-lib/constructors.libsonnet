@@ -57,9 +57,9 @@
     withControllerReplicas(value):: { spec+: { pravega+: { controllerReplicas: value } } },
     // Number of segment store pods.
     withSegmentStoreReplicas(value):: { spec+: { pravega+: { segmentStoreReplicas: value } } },
-    // In operator mode, sets `maxUnavailable` of the segment stores' PodDisruptionBudget; 0 is treated as 1.
+    // `maxUnavailable` of the segment stores' PodDisruptionBudget; 0 is treated as 1.
     withMaxUnavailableSegmentStoreReplicas(value):: { spec+: { pravega+: { maxUnavailableSegmentStoreReplicas: value } } },
-    // In operator mode, sets `maxUnavailable` of the controllers' PodDisruptionBudget; 0 is treated as 1.
+    // `maxUnavailable` of the controllers' PodDisruptionBudget; 0 is treated as 1.
     withMaxUnavailableControllerReplicas(value):: { spec+: { pravega+: { maxUnavailableControllerReplicas: value } } },
     // Sets the root log level of the controllers and segment stores to DEBUG instead of INFO.
     withDebugLogging(value):: { spec+: { pravega+: { debugLogging: value } } },
@@ -352,6 +352,12 @@
     // Overrides for the segment store pod template, applied as a strategic merge patch; these values take precedence.
     withSegmentStorePodTemplate(value):: { spec+: { pravega+: { segmentStorePodTemplate: value } } },
     withSegmentStorePodTemplateMixin(value):: { spec+: { pravega+: { segmentStorePodTemplate+: value } } },
+    // Annotations for the controllers' generated ServiceAccount.
+    withControllerServiceAccountAnnotations(value):: { spec+: { pravega+: { controllerServiceAccountAnnotations: value } } },
+    withControllerServiceAccountAnnotationsMixin(value):: { spec+: { pravega+: { controllerServiceAccountAnnotations+: value } } },
+    // Annotations for the segment stores' generated ServiceAccount.
+    withSegmentStoreServiceAccountAnnotations(value):: { spec+: { pravega+: { segmentStoreServiceAccountAnnotations: value } } },
+    withSegmentStoreServiceAccountAnnotationsMixin(value):: { spec+: { pravega+: { segmentStoreServiceAccountAnnotations+: value } } },
     // Ports that must not be assigned to a segment store.
     withReservedPortList(value):: { spec+: { reservedPortList: value } },
     withReservedPortListMixin(value):: { spec+: { reservedPortList+: value } },
@@ -378,7 +384,7 @@
     withImageImageSpecPullPolicy(value):: { spec+: { image+: { imageSpec+: { pullPolicy: value } } } },
     // Number of bookies (BookKeeper servers).
     withReplicas(value):: { spec+: { replicas: value } },
-    // In operator mode, sets `maxUnavailable` of the bookies' PodDisruptionBudget; 0 is treated as 1.
+    // `maxUnavailable` of the bookies' PodDisruptionBudget; 0 is treated as 1.
     withMaxUnavailableBookkeeperReplicas(value):: { spec+: { maxUnavailableBookkeeperReplicas: value } },
     // PersistentVolumeClaims of each bookie: ledger, journal and index.
     withStorage(value):: { spec+: { storage: value } },
@@ -398,6 +404,9 @@
     withAutoRecovery(value):: { spec+: { autoRecovery: value } },
     // Name of an existing ServiceAccount for the bookie pods.
     withServiceAccountName(value):: { spec+: { serviceAccountName: value } },
+    // Annotations for the bookies' generated ServiceAccount.
+    withServiceAccountAnnotations(value):: { spec+: { serviceAccountAnnotations: value } },
+    withServiceAccountAnnotationsMixin(value):: { spec+: { serviceAccountAnnotations+: value } },
     // Timing of the bookies' readiness and liveness probes.
     withProbes(value):: { spec+: { probes: value } },
     withProbesMixin(value):: { spec+: { probes+: value } },
@@ -522,6 +531,8 @@
     withImageTag(value):: { spec+: { image+: { tag: value } } },
     // `imagePullPolicy` of the ZooKeeper container.
     withImagePullPolicy(value):: { spec+: { image+: { pullPolicy: value } } },
+    // The public image that your image is a copy or a rebuild of: `pravega` for `pravega/zookeeper`, or `official` for the official `zookeeper` image.
+    withImageDistribution(value):: { spec+: { image+: { distribution: value } } },
     // Additional labels for the ZooKeeper pods, StatefulSet, Services, ConfigMap and PodDisruptionBudget.
     withSpecLabels(value):: { spec+: { labels: value } },
     withSpecLabelsMixin(value):: { spec+: { labels+: value } },
@@ -562,11 +573,16 @@
     withPodSecurityContextMixin(value):: { spec+: { pod+: { securityContext+: value } } },
     // Grace period, in seconds, for a ZooKeeper pod to shut down before it is killed.
     withPodTerminationGracePeriodSeconds(value):: { spec+: { pod+: { terminationGracePeriodSeconds: value } } },
-    // Name of an existing ServiceAccount for the ZooKeeper pods.
+    // Name of the ServiceAccount of the ZooKeeper pods.
     withPodServiceAccountName(value):: { spec+: { pod+: { serviceAccountName: value } } },
     // Secrets with registry credentials, added to the `imagePullSecrets` of the ZooKeeper pods.
     withPodImagePullSecrets(value):: { spec+: { pod+: { imagePullSecrets: value } } },
     withPodImagePullSecretsMixin(value):: { spec+: { pod+: { imagePullSecrets+: value } } },
+    // Generates the ServiceAccount in `serviceAccountName`.
+    withPodCreateServiceAccount(value):: { spec+: { pod+: { createServiceAccount: value } } },
+    // Annotations for the generated ServiceAccount of the ZooKeeper pods.
+    withPodServiceAccountAnnotations(value):: { spec+: { pod+: { serviceAccountAnnotations: value } } },
+    withPodServiceAccountAnnotationsMixin(value):: { spec+: { pod+: { serviceAccountAnnotations+: value } } },
     // Settings of the Service for ZooKeeper's HTTP AdminServer, `<cluster-name>-admin-server`.
     withAdminServerService(value):: { spec+: { adminServerService: value } },
     withAdminServerServiceMixin(value):: { spec+: { adminServerService+: value } },
@@ -802,8 +818,10 @@
     withCertManagerIssuerRefMixin(value):: { spec+: { certManager+: { issuerRef+: value } } },
     // Name of the cert-manager Issuer or ClusterIssuer.
     withCertManagerIssuerRefName(value):: { spec+: { certManager+: { issuerRef+: { name: value } } } },
-    // Kind of the cert-manager issuer.
+    // Kind of the issuer: Issuer, ClusterIssuer, or the kind of an external issuer.
     withCertManagerIssuerRefKind(value):: { spec+: { certManager+: { issuerRef+: { kind: value } } } },
+    // API group of the issuer.
+    withCertManagerIssuerRefGroup(value):: { spec+: { certManager+: { issuerRef+: { group: value } } } },
     // Secret and key that contain the key store password.
     withCertManagerKeyStorePassword(value):: { spec+: { certManager+: { keyStorePassword: value } } },
     withCertManagerKeyStorePasswordMixin(value):: { spec+: { certManager+: { keyStorePassword+: value } } },

@@ -32,8 +32,12 @@ export interface Options {
   claims?: boolean;
   /** Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests. */
   summary?: boolean;
-  /** Create the plan despite one data-loss finding. A blocked plan prints the value to pass. */
+  /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. */
   accept?: string[];
+  /** Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. */
+  restart?: string[];
+  /** Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod. */
+  replace?: string[];
   /** Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s. */
   scale?: string;
   /** Also delete the generated PersistentVolumeClaims and the cluster's metadata in ZooKeeper. This cannot be undone. */
@@ -274,6 +278,8 @@ export interface LintFinding {
 export interface Stages {
   /** Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty. */
   blockers: Blocker[];
+  /** Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list. */
+  findings?: ChangeFinding[];
   /** The stages, in execution order. Start a stage only after the last gate of the previous stage has passed. */
   stages: Stage[];
   notes: string[];
@@ -289,6 +295,16 @@ export interface Blocker {
   path: string;
   message: string;
   hint: string;
+}
+
+export interface ChangeFinding {
+  /** See docs/change-checks.md. */
+  verdict: "notCompared" | "uncertain" | "prefersPlan" | "needsPlan" | "dataLoss" | "forbidden";
+  /** The diagnostic code, as listed in docs/diagnostics.md. */
+  code: string;
+  /** The affected object or custom resource, as Kind/name. */
+  object: string;
+  message: string;
 }
 
 export interface Stage {
@@ -313,19 +329,27 @@ export interface Action {
   /** The objects to pass to the command on standard input, as YAML documents or as a List. */
   manifests?: (Record<string, unknown>)[];
   /** The effect of the command, for programs that use the Kubernetes API instead of a shell. Every operation is idempotent. Start the next action only after the cluster has reached the state that this operation describes. */
-  operation: "apply" | "change" | "delete" | "orphan" | "scale" | "patch" | "label" | "exec" | "replacePods" | "deleteBrokenPods" | "wait" | "skipIfGone";
+  operation: "apply" | "change" | "delete" | "orphan" | "scale" | "patch" | "label" | "exec" | "replacePods" | "deleteBrokenPods" | "restart" | "wait" | "skipIfGone";
   /** The target of the operation. Not set for apply, where the manifests identify the objects. */
   object?: Reference;
   /** For scale, the desired number of replicas. For wait, the number of pods to wait for. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet. */
   replicas?: number;
   /** For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order. */
   first?: number;
+  /** For apply and change, the field manager to use. It is set only for the objects of a Helm release. */
+  fieldManager?: string;
+  /** For delete. If false, do not wait until the object is deleted. */
+  wait?: boolean;
+  /** For delete. If true, delete the pod with a grace period of 0. */
+  force?: boolean;
   patch?: Record<string, unknown>;
   labels?: Record<string, string>;
   container?: string;
   script?: string;
   /** The condition that a wait operation waits for. */
-  until?: "deleted" | "Complete" | "replicas" | "updatedReplicas" | "readyReplicas" | "rolledOut" | "noneMissing";
+  until?: "deleted" | "Complete" | "Ready" | "replicas" | "updatedReplicas" | "readyReplicas" | "rolledOut" | "noneMissing";
+  /** For the condition noneMissing. If true, its exceptions do not apply: every pod must exist and be ready. */
+  strict?: boolean;
   /** The condition type that indicates failure. If this condition is True, stop waiting and report an error. */
   failed?: "Failed";
 }

@@ -24,7 +24,9 @@ class Options(TypedDict, total=False):
     old_settings: Optional[Sequence[str]]  #: Override a field of the previous input. The syntax is KIND[/NAME].path=value.
     claims: Optional[bool]  #: Also return the names, storage locations, ZooKeeper paths and addresses that each cluster needs exclusively.
     summary: Optional[bool]  #: Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests.
-    accept: Optional[Sequence[str]]  #: Create the plan despite one data-loss finding. A blocked plan prints the value to pass.
+    accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass.
+    restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller.
+    replace: Optional[Sequence[str]]  #: Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod.
     scale: Optional[str]  #: Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s.
     delete_data: Optional[bool]  #: Also delete the generated PersistentVolumeClaims and the cluster's metadata in ZooKeeper. This cannot be undone.
     check_job: Optional[bool]  #: Print a smoke-test Job for each PravegaCluster instead of the status. The Job creates and deletes a test stream.
@@ -247,6 +249,7 @@ class Stages(Record):
     """The output of pravegagen plan and pravegagen teardown with -o json."""
 
     blockers: list[Blocker]  #: Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty.
+    findings: Optional[list[ChangeFinding]]  #: Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list.
     stages: list[Stage]  #: The stages, in execution order. Start a stage only after the last gate of the previous stage has passed.
     notes: list[str]
 
@@ -258,6 +261,13 @@ class Blocker(Record):
     path: str  #: The path of the affected field of the custom resource. Empty if the blocker is not about one field.
     message: str
     hint: str
+
+
+class ChangeFinding(Record):
+    verdict: Literal["notCompared", "uncertain", "prefersPlan", "needsPlan", "dataLoss", "forbidden"]  #: See docs/change-checks.md.
+    code: str  #: The diagnostic code, as listed in docs/diagnostics.md.
+    object: str  #: The affected object or custom resource, as Kind/name.
+    message: str
 
 
 class Stage(Record):
@@ -275,15 +285,19 @@ class Action(Record):
     what: str
     command: str  #: A bash command that performs the action with kubectl.
     manifests: Optional[list[dict[str, Any]]]  #: The objects to pass to the command on standard input, as YAML documents or as a List.
-    operation: Literal["apply", "change", "delete", "orphan", "scale", "patch", "label", "exec", "replacePods", "deleteBrokenPods", "wait", "skipIfGone"]  #: The effect of the command, for programs that use the Kubernetes API instead of a shell. Every operation is idempotent. Start the next action only after the cluster has reached the state that this operation describes.
+    operation: Literal["apply", "change", "delete", "orphan", "scale", "patch", "label", "exec", "replacePods", "deleteBrokenPods", "restart", "wait", "skipIfGone"]  #: The effect of the command, for programs that use the Kubernetes API instead of a shell. Every operation is idempotent. Start the next action only after the cluster has reached the state that this operation describes.
     object: Optional[Reference]  #: The target of the operation. Not set for apply, where the manifests identify the objects.
     replicas: Optional[int]  #: For scale, the desired number of replicas. For wait, the number of pods to wait for. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet.
     first: Optional[int]  #: For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order.
+    fieldManager: Optional[str]  #: For apply and change, the field manager to use. It is set only for the objects of a Helm release.
+    wait: Optional[bool]  #: For delete. If false, do not wait until the object is deleted.
+    force: Optional[bool]  #: For delete. If true, delete the pod with a grace period of 0.
     patch: Optional[dict[str, Any]]
     labels: Optional[dict[str, str]]
     container: Optional[str]
     script: Optional[str]
-    until: Optional[Literal["deleted", "Complete", "replicas", "updatedReplicas", "readyReplicas", "rolledOut", "noneMissing"]]  #: The condition that a wait operation waits for.
+    until: Optional[Literal["deleted", "Complete", "Ready", "replicas", "updatedReplicas", "readyReplicas", "rolledOut", "noneMissing"]]  #: The condition that a wait operation waits for.
+    strict: Optional[bool]  #: For the condition noneMissing. If true, its exceptions do not apply: every pod must exist and be ready.
     failed: Optional[Literal["Failed"]]  #: The condition type that indicates failure. If this condition is True, stop waiting and report an error.
 
 

@@ -76,7 +76,7 @@ data:
     </configuration>
   pre-stop.sh: |
     #!/usr/bin/env bash
-    # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
         case $1 in
@@ -90,7 +90,7 @@ data:
     leave() {
         # Servers answer no one while they elect a leader. Who has left already may leave again.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
-            [ "$SECONDS" -lt 35 ] || return
+            [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
         # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
@@ -100,13 +100,18 @@ data:
 
     . /conf/env.sh
     id=$(cat /data/myid)
-    size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
-    case $size in
-    '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
-    esac
-    echo "pre-stop: member $id, ensemble of $size"
-    if [ "$id" -gt "$size" ]; then
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id is the last one"
         leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: member $id, ensemble of $size"
+        [ "$id" -le "$size" ] || leave
     fi
     # A server that is PID 1 gets its signal itself. What timeout has ended stays beneath it for good, and would be waited for.
     grep -qx java /proc/1/comm && exit 0
@@ -491,6 +496,7 @@ metadata:
   name: zk
   namespace: streams
 spec:
+  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -651,6 +657,7 @@ metadata:
   name: bk-bookie
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain

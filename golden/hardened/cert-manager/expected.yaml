@@ -129,6 +129,7 @@ metadata:
   name: pv-segment-store-tls
   namespace: streams
 spec:
+  commonName: pv-pravega-segmentstore-headless
   dnsNames:
   - pv-pravega-segmentstore-headless
   - pv-pravega-segmentstore-headless.streams
@@ -177,6 +178,7 @@ metadata:
   name: pv-controller-tls
   namespace: streams
 spec:
+  commonName: pv-pravega-controller
   dnsNames:
   - pv-pravega-controller
   - pv-pravega-controller.streams
@@ -450,6 +452,35 @@ spec:
     pravega_cluster: pv
   type: LoadBalancer
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller-headless
+  namespace: streams
+spec:
+  clusterIP: None
+  ports:
+  - name: rest
+    port: 10080
+    targetPort: rest
+  - name: grpc
+    port: 9090
+    targetPort: grpc
+  publishNotReadyAddresses: true
+  selector:
+    app: pravega-cluster
+    component: pravega-controller
+    pravega_cluster: pv
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -511,6 +542,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:
@@ -800,7 +832,33 @@ spec:
             command:
             - /bin/sh
             - "-c"
-            - "[ \"$(curl -fsS -k -m 4 https://localhost:10080/v1/health/readiness)\" = true ]"
+            - |-
+              addresses() { python3 -c 'import socket, sys; [print(a[4][0]) for a in socket.getaddrinfo(sys.argv[1].encode(), None)]' "$1" | sort -u; }
+              may_restart() {
+                  peers=$(addresses pv-pravega-controller-headless)
+                  next=$(echo "$peers" | sed -n "$(($1 % $(echo "$peers" | wc -l) + 1))p")
+                  [ -n "$next" ] && addresses "$(hostname)" | grep -qxF "$next" || return
+                  [ "$peers" != "$next" ] || return 0
+                  for peer in $(echo "$peers" | grep -vxF "$next" | sed 's/.*:.*/[&]/'); do
+                      [ "$(curl -gfsk -m 2 "https://$peer:10080/v1/health/readiness")" != true ] || return 0
+                  done
+                  return 1
+              }
+              restart_for_certificate() {
+                  now=$(date +%s)
+                  [ $((now % 67)) -lt 40 ] || return
+                  for server in $(cat /proc/[0-9]*/stat | awk '$2 == "(java)" { print $22 ":" $1 }' | sort -n) ''; do
+                      [ -n "$server" ] || return
+                      [ "$(cat "/proc/${server#*:}/cgroup")" != "$(cat /proc/self/cgroup)" ] || break
+                  done
+                  started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + ${server%:*} / 100))
+                  renewed=$(stat -Lc %Y /etc/secret-volume/..data) || return
+                  [ "$renewed" -gt $((started + 2)) ] && [ "$renewed" -le "$now" ] && may_restart $((now / 67)) || return
+                  echo 'restarted to load a renewed certificate' | tee /dev/termination-log
+                  kill -TERM "${server#*:}"
+              }
+              if restart_for_certificate 2>/dev/null; then exit 1; fi
+              [ "$(curl -fsS -k -m 4 https://localhost:10080/v1/health/readiness)" = true ]
           failureThreshold: 3
           periodSeconds: 10
           timeoutSeconds: 5

@@ -318,6 +318,7 @@ metadata:
   name: bk-bookie
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -523,6 +524,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:

@@ -35,7 +35,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pr
   CONTROLLER_URL: tcp://pr-pravega-controller:9090
-  JAVA_OPTS: "-Xmx8g"
+  JAVA_OPTS: "-Xmx1g"
   TIER2_STORAGE: MYFS
   WAIT_FOR: bk-bookie-headless:3181
   ZK_URL: other:2181
@@ -220,6 +220,7 @@ metadata:
   name: pr-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:
@@ -231,7 +232,7 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: 010e22e89c872798
+        pravegagen.io/checksum: ec57e2fcb0dcf49d
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store

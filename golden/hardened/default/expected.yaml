@@ -26,6 +26,7 @@ items:
       name: admin-server
     pod:
       labels: {}
+      createServiceAccount: true
     adminServerService:
       external: false
     clientService:

@@ -105,7 +105,7 @@ data:
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
   pre-stop.sh: |
     #!/usr/bin/env bash
-    # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
         timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"
@@ -114,7 +114,7 @@ data:
     leave() {
         # Servers answer no one while they elect a leader. Who has left already may leave again.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
-            [ "$SECONDS" -lt 35 ] || return
+            [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
         # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
@@ -124,13 +124,18 @@ data:
 
     . /conf/env.sh
     id=$(cat /data/myid)
-    size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
-    case $size in
-    '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
-    esac
-    echo "pre-stop: member $id, ensemble of $size"
-    if [ "$id" -gt "$size" ]; then
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id is the last one"
         leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: member $id, ensemble of $size"
+        [ "$id" -le "$size" ] || leave
     fi
     # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
     while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
@@ -624,6 +629,8 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
+    argocd.argoproj.io/hook: Sync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
     argocd.argoproj.io/sync-wave: "1"
   labels:
     app.kubernetes.io/component: zookeeper-size
@@ -631,7 +638,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-e99b2468
+  name: zk-size-3-d4b0eda5
   namespace: streams
 spec:
   backoffLimit: 10
@@ -650,24 +657,24 @@ spec:
         - bash
         - "-c"
         - |
-          if ! getent hosts zk-headless; then
-              getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }
-              echo 'no ensemble yet'
+          timeout 300 bash -c 'if ! getent hosts zk-headless; then
+              getent hosts kubernetes.default.svc || { echo '\''names cannot be looked up'\''; exit 1; }
+              echo '\''no ensemble yet'\''
               exit 0
           fi
-          until timeout 10 bash -c 'exec 3<>/dev/tcp/zk-client/2181; echo srvr >&3; cat <&3' | grep -q '^Mode: '; do
-              echo 'waiting for the ensemble'
+          until timeout 10 bash -c '\''exec 3<>/dev/tcp/zk-client/2181; echo srvr >&3; cat <&3'\'' | grep -q '\''^Mode: '\''; do
+              echo '\''waiting for the ensemble'\''
               sleep 5
           done
           zk() { timeout 60 zkCli.sh -server zk-client:2181 "$@"; }
-          zk create /zookeeper-operator ''
+          zk create /zookeeper-operator '\'''\''
           zk create /zookeeper-operator/zk CLUSTER_SIZE=3
           zk set /zookeeper-operator/zk CLUSTER_SIZE=3
           zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
           size=3
           for _ in 1 2 3 4 5 6; do
-              members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
-              surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
+              members=$(zk config | sed -n '\''s/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p'\'')
+              surplus=$(awk -v size="$size" '\''$1 > size'\'' <<<"$members")
               [ -z "$members" ] || [ -n "$surplus" ] || exit 0
               silent=
               while read -r id host port; do
@@ -677,6 +684,7 @@ spec:
               sleep 5
           done
           [ -n "$members" ] && [ -z "$silent" ]
+          ' || [ $? = 124 ]
         image: pravega/zookeeper:0.2.15
         imagePullPolicy: IfNotPresent
         name: size
@@ -718,6 +726,7 @@ metadata:
   name: zk
   namespace: streams
 spec:
+  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -878,6 +887,7 @@ metadata:
   name: bk-bookie-a
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1091,6 +1101,7 @@ metadata:
   name: bk-bookie-b
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1304,6 +1315,7 @@ metadata:
   name: bk-bookie-c
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1517,6 +1529,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:

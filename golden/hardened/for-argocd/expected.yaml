@@ -393,6 +393,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 1
   selector:

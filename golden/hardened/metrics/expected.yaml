@@ -97,7 +97,7 @@ data:
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
   pre-stop.sh: |
     #!/usr/bin/env bash
-    # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
         timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"
@@ -106,7 +106,7 @@ data:
     leave() {
         # Servers answer no one while they elect a leader. Who has left already may leave again.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
-            [ "$SECONDS" -lt 35 ] || return
+            [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
         # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
@@ -116,13 +116,18 @@ data:
 
     . /conf/env.sh
     id=$(cat /data/myid)
-    size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
-    case $size in
-    '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
-    esac
-    echo "pre-stop: member $id, ensemble of $size"
-    if [ "$id" -gt "$size" ]; then
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id is the last one"
         leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: member $id, ensemble of $size"
+        [ "$id" -le "$size" ] || leave
     fi
     # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
     while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
@@ -642,6 +647,7 @@ metadata:
   name: zk
   namespace: streams
 spec:
+  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -800,6 +806,7 @@ metadata:
   name: bk-bookie
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1003,6 +1010,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:

@@ -475,6 +475,15 @@ spec:
     ports:
     - port: 3181
       protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: bookie-decommission
+    ports:
+    - port: 3181
+      protocol: TCP
+    - port: 8080
+      protocol: TCP
   podSelector:
     matchLabels:
       app: bookkeeper-cluster
@@ -700,6 +709,7 @@ metadata:
   name: bk-bookie
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -903,6 +913,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:

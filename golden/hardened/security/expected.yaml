@@ -97,7 +97,7 @@ data:
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
   pre-stop.sh: |
     #!/usr/bin/env bash
-    # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
         timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"
@@ -106,7 +106,7 @@ data:
     leave() {
         # Servers answer no one while they elect a leader. Who has left already may leave again.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
-            [ "$SECONDS" -lt 35 ] || return
+            [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
         # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
@@ -116,13 +116,18 @@ data:
 
     . /conf/env.sh
     id=$(cat /data/myid)
-    size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
-    case $size in
-    '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
-    esac
-    echo "pre-stop: member $id, ensemble of $size"
-    if [ "$id" -gt "$size" ]; then
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id is the last one"
         leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: member $id, ensemble of $size"
+        [ "$id" -le "$size" ] || leave
     fi
     # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
     while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
@@ -465,6 +470,35 @@ spec:
     component: pravega-controller
     pravega_cluster: pv
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller-headless
+  namespace: streams
+spec:
+  clusterIP: None
+  ports:
+  - name: rest
+    port: 10080
+    targetPort: rest
+  - name: grpc
+    port: 9090
+    targetPort: grpc
+  publishNotReadyAddresses: true
+  selector:
+    app: pravega-cluster
+    component: pravega-controller
+    pravega_cluster: pv
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -650,6 +684,7 @@ metadata:
   name: zk
   namespace: streams
 spec:
+  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -808,6 +843,7 @@ metadata:
   name: bk-bookie
   namespace: streams
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1011,6 +1047,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:
@@ -1386,7 +1423,33 @@ spec:
             command:
             - /bin/sh
             - "-c"
-            - "[ \"$(curl -fsS -k -m 4 https://localhost:10080/v1/health/readiness)\" = true ]"
+            - |-
+              addresses() { python3 -c 'import socket, sys; [print(a[4][0]) for a in socket.getaddrinfo(sys.argv[1].encode(), None)]' "$1" | sort -u; }
+              may_restart() {
+                  peers=$(addresses pv-pravega-controller-headless)
+                  next=$(echo "$peers" | sed -n "$(($1 % $(echo "$peers" | wc -l) + 1))p")
+                  [ -n "$next" ] && addresses "$(hostname)" | grep -qxF "$next" || return
+                  [ "$peers" != "$next" ] || return 0
+                  for peer in $(echo "$peers" | grep -vxF "$next" | sed 's/.*:.*/[&]/'); do
+                      [ "$(curl -gfsk -m 2 "https://$peer:10080/v1/health/readiness")" != true ] || return 0
+                  done
+                  return 1
+              }
+              restart_for_certificate() {
+                  now=$(date +%s)
+                  [ $((now % 67)) -lt 40 ] || return
+                  for server in $(cat /proc/[0-9]*/stat | awk '$2 == "(java)" { print $22 ":" $1 }' | sort -n) ''; do
+                      [ -n "$server" ] || return
+                      [ "$(cat "/proc/${server#*:}/cgroup")" != "$(cat /proc/self/cgroup)" ] || break
+                  done
+                  started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + ${server%:*} / 100))
+                  renewed=$(stat -Lc %Y /etc/secret-volume/..data) || return
+                  [ "$renewed" -gt $((started + 2)) ] && [ "$renewed" -le "$now" ] && may_restart $((now / 67)) || return
+                  echo 'restarted to load a renewed certificate' | tee /dev/termination-log
+                  kill -TERM "${server#*:}"
+              }
+              if restart_for_certificate 2>/dev/null; then exit 1; fi
+              [ "$(curl -fsS -k -m 4 https://localhost:10080/v1/health/readiness)" = true ]
           failureThreshold: 3
           periodSeconds: 10
           timeoutSeconds: 5

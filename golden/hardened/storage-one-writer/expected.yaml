@@ -454,6 +454,7 @@ metadata:
     pravega_cluster: one
   name: one-pravega-segment-store
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 1
   selector:
@@ -643,6 +644,7 @@ metadata:
     pravega_cluster: several
   name: several-pravega-segment-store
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:

@@ -97,7 +97,7 @@ data:
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
   pre-stop.sh: |
     #!/usr/bin/env bash
-    # Leaves the ensemble when this member is being scaled away, but not when all are paused; whatever fails, stops the server.
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
         timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"
@@ -106,7 +106,7 @@ data:
     leave() {
         # Servers answer no one while they elect a leader. Who has left already may leave again.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
-            [ "$SECONDS" -lt 35 ] || return
+            [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
         # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
@@ -116,13 +116,18 @@ data:
 
     . /conf/env.sh
     id=$(cat /data/myid)
-    size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
-    case $size in
-    '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
-    esac
-    echo "pre-stop: member $id, ensemble of $size"
-    if [ "$id" -gt "$size" ]; then
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id is the last one"
         leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: member $id, ensemble of $size"
+        [ "$id" -le "$size" ] || leave
     fi
     # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
     while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
@@ -134,6 +139,29 @@ data:
     # With TLS the server closes every connection until it follows a leader, so it cannot be asked `ruok` before. A voter is ready when
     # its port is open: the others need its name to find a majority. Who is no voter yet is for the image's script.
     . /conf/env.sh
+    serves() { timeout 3 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo srvr >&3 && cat <&3' "$1" "$CLIENT_PORT" | grep -q '^Mode: '; }
+    may_restart() {
+        own=$(($(cat /data/myid) - 1))
+        [ $(($1 % CLUSTER_SIZE)) -eq "$own" ] || return
+        serves localhost || return 0
+        for ((i = 0; i < CLUSTER_SIZE; i++)); do
+            [ "$i" -eq "$own" ] || serves "$CLUSTER_NAME-$i.$DOMAIN" || return
+        done
+    }
+    restart_for_certificate() {
+        now=$(date +%s)
+        [ $((now % 67)) -lt 40 ] || return
+        for server in $(cat /proc/[0-9]*/stat | awk '$2 == "(java)" { print $22 ":" $1 }' | sort -n) ''; do
+            [ -n "$server" ] || return
+            [ "$(cat "/proc/${server#*:}/cgroup")" != "$(cat /proc/self/cgroup)" ] || break
+        done
+        started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + ${server%:*} / 100))
+        renewed=$(stat -Lc %Y /etc/zookeeper-tls/..data) || return
+        [ "$renewed" -gt $((started + 2)) ] && [ "$renewed" -le "$now" ] && may_restart $((now / 67)) || return
+        echo 'restarted to load a renewed certificate' | tee /dev/termination-log
+        kill -TERM "${server#*:}"
+    }
+    if restart_for_certificate 2>/dev/null; then exit 1; fi
     (exec 3<>"/dev/tcp/localhost/$CLIENT_PORT") || exit 1
     members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
     if grep -q "^server\.$(cat /data/myid)=.*:participant" "$members"; then
@@ -637,6 +665,7 @@ metadata:
   name: zk
   namespace: zookeeper
 spec:
+  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -866,6 +895,7 @@ metadata:
   name: bk-bookie
   namespace: bookkeeper
 spec:
+  minReadySeconds: 20
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1135,6 +1165,7 @@ metadata:
   name: pv-pravega-segment-store
   namespace: streams
 spec:
+  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:
