@@ -85,6 +85,7 @@ tier_test(e2e real-nodes SECONDS 500 NEEDS root ${plane_needs} $<${thorough}:ext
 tier_test(e2e plan-scripts SECONDS 140 NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --only plans)
 tier_test(e2e killed-scripts SECONDS 130 NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only killed)
 tier_test(e2e controllers SECONDS 120 NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only behaviour adoption)
+tier_test(e2e guard SECONDS 100 NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only guard)
 tier_test(e2e api-server SECONDS 120 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${control_plane} --only batch definitions)
 tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
@@ -94,6 +95,7 @@ set(real_pravega ${python} tests/e2e/real-pravega/run.py --pravegagen ${tool})
 tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
+tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)
 tier_test(extended example-controller NEEDS ${plane_needs} library LOCKS servers-3
   COMMAND ${python} tests/e2e/control-plane/beside.py go -C bindings/go/examples/controller test -count=1 ./...)
