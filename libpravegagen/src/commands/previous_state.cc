@@ -62,7 +62,7 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
   }
   // A comparison needs only the trees and the roles of the old objects.
   run.model = {};
-  state.before = compared_objects(run.graph);
+  state.before = compared_objects(run.graph, state.after);
   for (Node& node : run.graph.nodes) node.object = {};
   state.context = input_config_maps(run);
   for_each_resource(run.program, [&](const auto& resource) {

@@ -120,9 +120,14 @@ class Walk {
   void change(const Value& before, const Value& after, const TreePosition& place) { add(ChangeKind::changed, place, before, after); }
 
   void compare_maps(const Value& before, const Value& after, const FieldShape& shape, const TreePosition& place) {
-    std::set<std::string_view> names;
-    for (const Member& member : before.members()) names.insert(member.key);
-    for (const Member& member : after.members()) names.insert(member.key);
+    std::set<std::string_view> names;  // Only those whose values differ.
+    for (const Member& member : before.members()) {
+      const Value* other = after.find(member.key);
+      if (other == nullptr || !(*other == member.value)) names.insert(member.key);
+    }
+    for (const Member& member : after.members()) {
+      if (before.find(member.key) == nullptr) names.insert(member.key);
+    }
     for (const std::string_view name : names) {
       const Value* left = before.find(name);
       const Value* right = after.find(name);
@@ -183,6 +188,7 @@ class Walk {
     for (std::size_t i = 0; i < before.keys.size(); ++i) {
       const Value& item = before.list.items()[i];
       const Value* other = after.find(before.keys[i]);
+      if (other != nullptr && *other == item) continue;
       const TreePosition at = place.item(i, before.keys[i]);
       const std::size_t changes = out_.fields.size();
       const std::size_t place_count = out_.places.size();
@@ -212,44 +218,32 @@ class Walk {
   ObjectDifference& out_;
 };
 
-// Makes `value` share the memory of the parts that are identical in `similar`, including their order and their source spans. Returns
-// whether the two values are identical.
-bool share_identical(Value& value, const Value& similar) {
-  bool is_identical = value.kind() == similar.kind() && value.span() == similar.span();
-  if (value.is_list() && similar.is_list()) {
-    is_identical = is_identical && value.items().size() == similar.items().size();
-    for (std::size_t i = 0; i < std::min(value.items().size(), similar.items().size()); ++i) {
-      is_identical = share_identical(value.items()[i], similar.items()[i]) && is_identical;
-    }
-  } else if (value.is_map() && similar.is_map()) {
-    is_identical = is_identical && value.members().size() == similar.members().size();
-    std::size_t i = 0;
-    for (Member& member : value.members()) {
-      const bool is_aligned = i < similar.members().size() && similar.members()[i].key == member.key;
-      const Value& other = is_aligned ? similar.members()[i].value : at(similar, member.key);
-      is_identical = share_identical(member.value, other) && is_aligned && is_identical;
-      ++i;
-    }
-  } else {
-    return is_identical && value == similar;
-  }
-  if (is_identical) value = similar;
-  return is_identical;
+// Orders objects by the same fields as object_key, without building a text.
+int compare_identities(const ComparedObject& a, const ComparedObject& b) {
+  if (const int order = a.namespace_.compare(b.namespace_); order != 0) return order;
+  if (const int order = a.name.compare(b.name); order != 0) return order;
+  if (const int order = a.kind.compare(b.kind); order != 0) return order;
+  return api_group(a.api_version).compare(api_group(b.api_version));
 }
+
+bool has_lower_identity(const ComparedObject* a, const ComparedObject* b) { return compare_identities(*a, *b) < 0; }
 
 }  // namespace
 
-std::vector<ComparedObject> compared_objects(const Graph& graph) {
+std::vector<ComparedObject> compared_objects(const Graph& graph, const std::vector<ComparedObject>& similar) {
+  const ObjectIndex counterparts(similar);
   std::vector<ComparedObject> out;
   out.reserve(graph.nodes.size());
   std::map<std::pair<Component, Role>, Value> previous;  // Objects with the same role are mostly identical in different clusters.
   for (const Node& node : graph.nodes) {
     const kube::ObjectMeta& meta = kube::metadata(node.object);
-    out.push_back({std::string(kube::api_version(node.object)), std::string(kube::kind(node.object)), meta.namespace_, meta.name, &node,
-                   tree_of(node)});
-    Value& similar = previous[{node.component, node.role}];
-    share_identical(out.back().tree, similar);
-    similar = out.back().tree;
+    out.push_back(
+        {std::string(kube::api_version(node.object)), std::string(kube::kind(node.object)), meta.namespace_, meta.name, &node, {}});
+    const ComparedObject* counterpart = counterparts.find(out.back());
+    Value& same_role = previous[{node.component, node.role}];
+    TreeBuilder tree(counterpart == nullptr ? same_role : counterpart->tree);
+    write_node(tree, node);
+    out.back().tree = same_role = tree.take();
   }
   return out;
 }
@@ -261,12 +255,14 @@ std::string object_key(const ComparedObject& object) {
 }
 
 ObjectIndex::ObjectIndex(const std::vector<ComparedObject>& objects) {
-  for (const ComparedObject& object : objects) objects_.emplace(object_key(object), &object);
+  objects_.reserve(objects.size());
+  for (const ComparedObject& object : objects) objects_.push_back(&object);
+  std::stable_sort(objects_.begin(), objects_.end(), has_lower_identity);
 }
 
 const ComparedObject* ObjectIndex::find(const ComparedObject& object) const {
-  const auto found = objects_.find(object_key(object));
-  return found == objects_.end() ? nullptr : found->second;
+  const auto found = std::lower_bound(objects_.begin(), objects_.end(), &object, has_lower_identity);
+  return found == objects_.end() || compare_identities(**found, object) != 0 ? nullptr : *found;
 }
 
 bool is_workload(const ComparedObject& object) { return object.kind == "StatefulSet" || object.kind == "Deployment"; }

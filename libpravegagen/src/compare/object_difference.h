@@ -26,8 +26,8 @@ struct ComparedObject {
   Value tree;
 };
 
-// The objects of a graph, which must outlive them.
-[[nodiscard]] std::vector<ComparedObject> compared_objects(const Graph& graph);
+// The objects of a graph, which must outlive them. They share memory with their counterparts in `similar`.
+[[nodiscard]] std::vector<ComparedObject> compared_objects(const Graph& graph, const std::vector<ComparedObject>& similar = {});
 
 // "app/v1" Kind namespace/name without the version: what makes two objects the same one.
 [[nodiscard]] std::string object_key(const ComparedObject& object);
@@ -39,7 +39,7 @@ class ObjectIndex {
   [[nodiscard]] const ComparedObject* find(const ComparedObject& object) const;
 
  private:
-  std::map<std::string, const ComparedObject*> objects_;
+  std::vector<const ComparedObject*> objects_;  // Sorted by identity.
 };
 
 [[nodiscard]] bool is_workload(const ComparedObject& object);  // with pods of its own that roll

@@ -1,5 +1,6 @@
 #include "compare/server_defaults.h"
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
@@ -197,16 +198,29 @@ void fill_dependent(Value& map, std::string_view type) {
   }
 }
 
-void normalise(Value& value, const FieldShape& shape) {
+// Whether a comparison pairs each item of one list with the item at the same position in the other.
+bool has_same_names(const Value& list, const Value& other) {
+  const auto is_same = [](const Value& a, const Value& b) { return !a.text_at("name").empty() && a.text_at("name") == b.text_at("name"); };
+  return std::equal(items(list).begin(), items(list).end(), items(other).begin(), items(other).end(), is_same);
+}
+
+// `other` is the value that this one will be compared with, or null. Members that are equal in both are left as they are.
+void normalise(Value& value, const Value& other, const FieldShape& shape) {
   if (value.is_list() && shape.shape == Shape::list) {
-    for (Value& item : value.items()) normalise(item, item_shape(shape));
+    const Value none;
+    const bool is_paired = has_same_names(value, other);
+    for (std::size_t i = 0; i < value.items().size(); ++i) {
+      normalise(value.items()[i], is_paired ? other.items()[i] : none, item_shape(shape));
+    }
     return;
   }
   if (!value.is_map() || !is_known(shape)) return;
   Value::Map kept;
+  kept.reserve(value.members().size());
   for (Member& member : value.members()) {
     const FieldShape below = member_shape(shape, member.key);
-    normalise(member.value, below);
+    const Value& counterpart = at(other, member.key);
+    if (!(member.value == counterpart)) normalise(member.value, counterpart, below);
     const bool is_nothing = member.value.is_null() || (below.left_out_when_empty && is_zero(member.value));
     if (!is_nothing) kept.push_back(std::move(member));
   }
@@ -219,19 +233,19 @@ void normalise(Value& value, const FieldShape& shape) {
   fill_dependent(value, type);
 }
 
-}  // namespace
-
-void fill_server_defaults(Value& object) {
+void fill_where_different(Value& object, const Value& other) {
   const std::string kind(object.text_at("kind"));
   const FieldShape shape = object_shape(object.text_at("apiVersion"), kind);
   if (!is_known(shape)) return;
   if (kind == "Secret") encode_secret(object);
-  normalise(object, shape);
+  normalise(object, other, shape);
 }
 
+}  // namespace
+
 std::vector<ObjectDifference> filled_differences(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after) {
-  const auto filled = [](ComparedObject object) {
-    fill_server_defaults(object.tree);
+  const auto filled = [](ComparedObject object, const ComparedObject& other) {
+    fill_where_different(object.tree, other.tree);
     return object;
   };
   const ObjectIndex old_objects(before);
@@ -241,7 +255,7 @@ std::vector<ObjectDifference> filled_differences(const std::vector<ComparedObjec
     const ComparedObject* old = old_objects.find(object);
     if (old == nullptr) out.push_back({ChangeKind::added, object, {}, {}});
     if (old == nullptr || old->tree == object.tree) continue;
-    ObjectDifference difference = object_difference(filled(*old), filled(object));
+    ObjectDifference difference = object_difference(filled(*old, object), filled(object, *old));
     difference.object.tree = old->tree;
     if (!difference.fields.empty()) out.push_back(std::move(difference));
   }

@@ -10,11 +10,8 @@
 
 namespace pvg {
 
-// Of Kubernetes' own kinds, as of Kubernetes 1.35 (pkg/apis/*/v1/defaults.go): a kind that it does not know stays as it is.
-void fill_server_defaults(Value& object);
-
-// Returns the differences that remain after both sides get these defaults. It fills one object at a time, to keep memory low, so the
-// object of each difference is the unfilled one.
+// Returns the differences that remain after both sides get the defaults of Kubernetes 1.35 (pkg/apis/*/v1/defaults.go). Unknown kinds get
+// none. Only the parts that differ are filled, one object at a time, so the object of each difference is the unfilled one.
 [[nodiscard]] std::vector<ObjectDifference> filled_differences(const std::vector<ComparedObject>& before,
                                                                const std::vector<ComparedObject>& after);
 

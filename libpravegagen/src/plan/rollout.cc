@@ -49,6 +49,15 @@ bool is_independent_pod(const ComparedObject& object) {
          std::ranges::none_of(items(at(object.tree, {"metadata", "ownerReferences"})), is_from_workload);
 }
 
+// False if only images, replica counts or volumeClaimTemplates change. The ConfigMaps and Secrets of a group precede its workloads.
+bool changes_configuration(const Group& group, const ObjectDifference& workload) {
+  const auto is_source = [](const Change& change) { return change.after->kind == "ConfigMap" || change.after->kind == "Secret"; };
+  const auto is_setting = [](const FieldChange& field) {
+    return field.path.starts_with("spec.template") && !field.path.ends_with(".image");
+  };
+  return std::ranges::any_of(group.supports, is_source) || std::ranges::any_of(workload.fields, is_setting);
+}
+
 class RolloutPlanner {
  public:
   explicit RolloutPlanner(const RolloutInput& input)
@@ -98,9 +107,11 @@ class RolloutPlanner {
       }
       const ComparedObject& after = *state_.after.find(difference.object);
       Change change{&difference, before, &after};
-      if (before != nullptr && is_workload(after)) change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
-      state_.changes.emplace(&after, change);
       Group& group = group_of(*after.node);
+      if (before != nullptr && is_workload(after) && changes_configuration(group, difference)) {
+        change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
+      }
+      state_.changes.emplace(&after, change);
       if (after.node->role == Role::size_job) {
         group.has_size_job = true;
       } else {

@@ -141,6 +141,7 @@ bool operator==(const Value& a, const Value& b) {
     case Kind::map: break;
   }
   if (a.members().size() != b.members().size()) return false;
+  if (a.members().begin() == b.members().begin()) return true;  // Both share one block.
   // Mostly in one order, where nothing need be looked for.
   return std::equal(a.members().begin(), a.members().end(), b.members().begin(), [&](const Member& m, const Member& same) {
     const Value* other = m.key == same.key ? &same.value : b.find(m.key);

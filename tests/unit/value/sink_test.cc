@@ -88,5 +88,38 @@ TEST(TreeBuilder, IsEmptyAfterwards) {
   EXPECT_EQ(builder.take(), Value(2));
 }
 
+TEST(TreeBuilder, BuildsTheSameTreeWhateverItSharesWith) {
+  const Value inner = Value::map({{"x", 1}, {"y", "text"}});
+  const Value trees[] = {
+      Value(),
+      Value("text"),
+      sample(),
+      Value(Value::Map()),
+      Value::map({{"a", inner}}),
+      Value::map({{"a", inner}, {"b", inner}}),
+      Value::map({{"b", inner}, {"a", inner}}),
+      Value::map({{"a", Value::map({{"x", 1}})}, {"b", inner}, {"c", true}}),
+      Value::map({{"a", Value::list({1, inner})}, {"b", Value::list({inner, inner, 2.5})}}),
+      Value::map({{"a", Value::list({2, inner, 3})}, {"b", Value::list({inner})}}),
+  };
+  for (const Value& tree : trees) {
+    for (const Value& similar : trees) {
+      TreeBuilder builder(similar);
+      write_in_order(builder, tree);
+      EXPECT_EQ(compact_json(builder.take()), compact_json(tree)) << compact_json(similar);
+    }
+  }
+}
+
+TEST(TreeBuilder, SharesOnlyPartsWithTheSameContentAndSpans) {
+  const Value part = Value::list({1, "text"});
+  const Value similar = Value::map({{"changed", 1}, {"moved", with_span(part, {3, 9})}, {"same", part}});
+  TreeBuilder builder(similar);
+  write_value(builder, Value::map({{"changed", 2}, {"moved", part}, {"same", part}}));
+  const Value built = builder.take();
+  EXPECT_EQ(at(built, "same").items().begin(), at(similar, "same").items().begin());
+  EXPECT_EQ(at(built, "moved").items().front().span(), Span());
+}
+
 }  // namespace
 }  // namespace pvg
