@@ -8,11 +8,13 @@ It appends each command to the file `calls`. These files in the working director
   offline    The connection is lost at the next write, for the number of calls that the file contains.
   no-pods    The user may not list pods.
   hang       The next write never returns.
+  kill       The caller is killed after the number of writes that the file contains.
 """
 from __future__ import annotations
 
 import json
 import os
+import signal
 import sys
 import time
 
@@ -49,7 +51,9 @@ def with_status(obj: Any) -> Any:
 def pods_of(objects: dict[str, Any]) -> dict[str, Any]:
     names = [f"{obj['metadata']['name']}-{i}" for obj in objects.values() if obj["kind"] == "StatefulSet" for i in range(obj["spec"]["replicas"])]
     status = {"conditions": [{"type": "Ready", "status": "True"}]}
-    return {f"Pod/{name}": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "status": status} for name in names}
+    deleted = read("deleted").split() if os.path.exists("deleted") else []
+    uids = {name: f"{name}-{deleted.count(f'Pod/{name}')}" for name in names}
+    return {f"Pod/{name}": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "uid": uids[name]}, "status": status} for name in names}
 
 
 def key_of(argument: str) -> str:
@@ -82,9 +86,19 @@ def change(words: list[str], objects: dict[str, Any]) -> None:
             objects[key] = obj
     elif words[0] == "delete":
         objects.pop(key_of(words[1]), None)
+        with open("deleted", "a") as deleted:
+            print(key_of(words[1]), file=deleted)
+    elif words[0] == "patch" and "--type=merge" in words:
+        metadata = objects[key_of(words[1])]["metadata"]
+        annotations = {**metadata.get("annotations", {}), **json.loads(words[words.index("-p") + 1])["metadata"]["annotations"]}
+        metadata["annotations"] = {key: value for key, value in annotations.items() if value is not None}
     elif words[0] == "scale":
         objects[key_of(words[1])]["spec"]["replicas"] = int(words[2].removeprefix("--replicas="))
     write("cluster.json", json.dumps(objects))
+    if os.path.exists("kill"):
+        write("kill", str(int(read("kill")) - 1))
+        if read("kill") == "0":
+            os.kill(os.getppid(), signal.SIGKILL)
 
 
 def main(words: list[str]) -> str | None:

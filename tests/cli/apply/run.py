@@ -21,6 +21,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 PRAVEGAGEN = pathlib.Path(sys.argv.pop(1)).resolve()
 ZOOKEEPER = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk}\nspec: {replicas: 3}\n"
 ROLLING = "--set=ZookeeperCluster.spec.config.tickTime=3000"
+OVERLAY = "{ zookeeper+: { statefulSet+: { spec+: { minReadySeconds: 0 } } } }"
 
 
 class ApplyTest(unittest.TestCase):
@@ -193,6 +194,32 @@ class ApplyTest(unittest.TestCase):
                 process.send_signal(number)
                 self.assertIn("interrupted\nTo continue, run the same command again.", process.stderr.read())
             self.assertEqual(process.returncode, -number)
+
+    def run_with_kills(self, *words: str) -> None:
+        """Kills each run after its second write, until a run completes."""
+        for runs in range(1, 20):
+            self.put("kill", "2")
+            with self.start(*words) as process:
+                errors = process.communicate(timeout=120)[1]
+            if process.returncode != -signal.SIGKILL:
+                self.assertEqual((process.returncode, runs > 1), (0, True), errors)
+                (self.folder / "kill").unlink()
+                return
+        self.fail("the runs make no progress")
+
+    def test_continues_after_a_kill(self) -> None:
+        no_pause = "--overlay=no-pause.jsonnet"
+        self.put("no-pause.jsonnet", OVERLAY)
+        self.run_with_kills("apply", no_pause)
+        self.assert_up_to_date(no_pause)
+        self.put("deleted")
+        self.put("kill", "2")
+        self.expect(-signal.SIGKILL, "apply", "--yes", "--restart=zookeeper", no_pause)
+        self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
+        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
+        self.assert_up_to_date(no_pause)
+        self.run_with_kills("teardown", "--apply", "--delete-data", "--yes")
+        self.assertEqual(self.objects(), {})
 
     def test_survives_a_short_loss_of_the_connection(self) -> None:
         self.put("offline", "3")
