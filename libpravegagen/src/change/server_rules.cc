@@ -60,11 +60,12 @@ class ServerRules {
       }
     }
     // An upgrade that has not finished can be rolled back.
-    const bool has_status = !status.last_good_version.empty();
-    if (has_status ? status.is_between_versions() && new_.version == status.last_good_version
-                   : comparison_.input.is_rolling_out(workload_)) {
-      return;
-    }
+    const std::vector<const ComparedObject*>& workloads = comparison_.clusters.at(cluster).before;
+    const bool is_unfinished =
+        status.last_good_version.empty()
+            ? std::any_of(workloads.begin(), workloads.end(), [&](const auto* one) { return comparison_.input.is_rolling_out(*one); })
+            : status.is_between_versions() && new_.version == status.last_good_version;
+    if (is_unfinished) return;
     const std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
     const auto before = normalize_version(running);
     const auto after = normalize_version(new_.version);

@@ -18,7 +18,7 @@ from pages import Typist, blocks
 def example(cluster: Cluster, pravegagen: pathlib.Path) -> Stack:
     """The README's example, typed as it stands: it serves a client within five minutes."""
     typist = Typist(cluster, pravegagen)
-    (command,) = [block for block in blocks("README.md", typist) if "render small.yaml | kubectl" in block]
+    (command,) = [block for block in blocks("README.md", typist) if "render minimal.yaml | kubectl" in block]
     stack = Stack(cluster, "streams", "pv-pravega-controller")
     began = time.monotonic()
     with timed("from the first command to 1,000 events written and read"):
@@ -46,7 +46,7 @@ def readme(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     stack.wait()
     owner = moves.Owner(cluster, pravegagen, {})
     list(blocks("README.md", owner.typist))
-    owner.stack, owner.input = stack, "-n streams small.yaml"
+    owner.stack, owner.input = stack, "-n streams minimal.yaml"
     owner.changes("a bookie is decommissioned", {f"{moves.BK}.replicas": 3})
     owner.has_none("pvc", "bk-bookie-3")
 
@@ -68,7 +68,7 @@ def waiting(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     typist = Typist(cluster, pravegagen)
     list(blocks("README.md", typist))
     typist.types("kubectl create namespace streams\n"
-                 "pravegagen render small.yaml | kubectl apply --server-side -n streams -f -\n"
+                 "pravegagen render minimal.yaml | kubectl apply --server-side -n streams -f -\n"
                  "kubectl -n streams scale statefulset zk --replicas=0\n")
     stack = Stack(cluster, "streams", "pv-pravega-controller")
 
@@ -99,11 +99,11 @@ def moved(cluster: Cluster, pravegagen: pathlib.Path, tool: str) -> None:
     typist = Typist(cluster, pravegagen, helm=path_of("helm4"))
     list(blocks("README.md", typist))
     install = {
-        "kustomize": "pravegagen render -n elsewhere -o kustomize=base small.yaml\n"
+        "kustomize": "pravegagen render -n elsewhere -o kustomize=base minimal.yaml\n"
                      "mkdir overlay; echo '{namespace: by-kustomize, resources: [../base]}' >overlay/kustomization.yaml\n"
                      "kubectl create namespace by-kustomize\n"
                      "kubectl apply --server-side -k overlay\n",
-        "helm": "pravegagen render -n elsewhere -o chart=chart small.yaml\n"
+        "helm": "pravegagen render -n elsewhere -o chart=chart minimal.yaml\n"
                 "helm install pravega chart --namespace by-helm --create-namespace\n",
     }
     stack = Stack(cluster, f"by-{tool}", "pv-pravega-controller")
