@@ -1,4 +1,4 @@
-// The rules for fields that the API server does not update, and for PVCs that would no longer be used.
+// The rules for single objects: fields that the API server does not update, PVCs that would no longer be used, and Certificates.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -49,6 +49,16 @@ void check_claim_field(const ComparedObject& claim, const FieldChange& field, Co
                                    concat({"in ", title(claim), ", ", field.path, " cannot change", scalar_change(field),
                                            ": the API server accepts only a size increase for an existing PersistentVolumeClaim"}),
                                    "restore the previous value, or create a new PersistentVolumeClaim and copy the data to it"});
+}
+
+void check_issuer(const ComparedObject& certificate, const FieldChange& field, Comparison& comparison) {
+  if (field.path != "spec.issuerRef.name" && field.path != "spec.issuerRef.kind") return;
+  comparison.report_cluster(
+      certificate,
+      {Verdict::prefers_plan, Code::tls_step, "issuer",
+       "if you apply this change without a plan, the servers load certificates from the new issuer at different times, so they "
+       "can reject each other",
+       "make your clients trust both CAs, then run `pravegagen plan` or `apply`, which restarts the servers in order"});
 }
 
 void check_claim_templates(const ObjectDifference& difference, const ComparedObject& set, Comparison& comparison) {
@@ -127,6 +137,7 @@ void check_objects(Comparison& comparison) {
     const ComparedObject& object = *comparison.after.find(difference.object);
     for (const FieldChange& field : difference.fields) {
       check_immutable_field(object, field, comparison);
+      if (object.kind == "Certificate") check_issuer(object, field, comparison);
       if (object.kind == "PersistentVolumeClaim") check_claim_field(object, field, comparison);
     }
     if (object.kind == "StatefulSet") check_claim_templates(difference, object, comparison);

@@ -134,6 +134,13 @@ class ServerRules {
     }
   }
 
+  void check_tls_removal() {
+    if (!old_.tls || new_.tls) return;
+    report({Verdict::prefers_plan, Code::tls_step, "removal",
+            "if you apply this change without a plan, the servers stop accepting TLS while their clients still use it",
+            "run `pravegagen plan` or `apply`, which switches the clients in the input to plain text first"});
+  }
+
   // Members restart one at a time, so members of the old and the new step must be able to communicate.
   void check_quorum_tls() {
     const auto step = [](const ServerConfig& config) {
@@ -257,6 +264,7 @@ void check_server(const Server& before, const Server& after, bool is_in_place, C
   ServerRules rules(before, after, comparison);
   rules.check_version();
   rules.check_sources();
+  if (component == Component::zookeeper || component == Component::bookie) rules.check_tls_removal();
   if (component == Component::zookeeper) {
     rules.check_quorum_tls();
     rules.check_member_addresses();
