@@ -150,7 +150,7 @@ spec:
     matchExpressions:
     - {key: .metadata.deletionTimestamp, operator: DoesNotExist}
     - {key: .status.phase, operator: In, values: [Running]}
-    - {key: '.metadata.ownerReferences.[].kind', operator: In, values: [Job]}
+    - {key: .spec.restartPolicy, operator: In, values: [Never, OnFailure]}  # Pods of Jobs, and test hooks of Helm.
   delay:
     durationMilliseconds: 1000
     durationFrom: {expressionFrom: '.metadata.annotations["plane/run-for"]'}
