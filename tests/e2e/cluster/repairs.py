@@ -208,7 +208,11 @@ def decommission(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     require(not any(sample.lacks_replicas() for sample in samples), "a ledger lost a replica during the scale-down")
     margin = duration(samples, lambda sample: sample.runs(pod) and not sample.lists(pod) and bool(sample.read_only))
     print(f"      the bookie ran without ledgers for {margin:.1f} s before it stopped", flush=True)
+    replace_ledger_volume(site)
 
+
+def replace_ledger_volume(site: Repairs) -> None:
+    """This also shows that the sampler detects a missing replica."""
     pod = site.busy_bookie()
     samples = site.replace_bookie("replaced a bookie with a deleted ledger volume", pod, lambda: site.delete_volumes("ledger", pod),
                                   (f"Wait for Pod/{pod} to be ready",))
