@@ -160,12 +160,15 @@ class Repairs(Owner):
     def busy_bookie(self) -> str:
         return min(self.samples()[-1].ensembles[0]).rsplit("-", 1)[0]
 
-    def scale_down(self, pod: str, replicas: int, before: Callable[[], object] = lambda: None) -> list[Sample]:
-        """The pod must store a ledger first, or the result would prove nothing."""
+    def give_ledger(self, pod: str) -> None:
+        """The first ledgers are on the bookies that started first. A test of an empty bookie would prove nothing."""
         for _ in range(5):
             if self.samples()[-1].lists(pod):
-                break
+                return
             self.stack.recovers()  # Each segment container creates a ledger when it starts.
+
+    def scale_down(self, pod: str, replicas: int, before: Callable[[], object] = lambda: None) -> list[Sample]:
+        self.give_ledger(pod)
         self.settings[f"{BK}.replicas"] = replicas
         samples = self.sampled(f"scaled down to {replicas} bookies", lambda: (before(), self.apply()))
         require(samples[0].lists(pod), f"{pod} stored no ledger")
@@ -174,7 +177,8 @@ class Repairs(Owner):
         self.typist.types(f"{self.command('diff --from-cluster')}\n")
         return samples
 
-    def replace_bookie(self, what: str, pod: str, damage: Callable[[], object], kills: tuple[str, ...] = ()) -> list[Sample]:
+    def replace_bookie(self, what: str, pod: str, damage: Callable[[], object], kills: tuple[str, ...] = ()) -> None:
+        self.give_ledger(pod)
         old_cookies, old_claims = self.cookies(pod), self.claims(pod)
 
         def repair() -> None:
@@ -185,10 +189,10 @@ class Repairs(Owner):
             self.apply(f"--replace={pod}")
 
         samples = self.sampled(what, repair)
+        require(any(sample.lacks_replicas() for sample in samples), "the sampler did not detect the lost replica")
         cookies, claims = self.cookies(pod), self.claims(pod)
         require(len(cookies) == 1 and cookies != old_cookies, f"the cookies were {old_cookies} and are {cookies}")
         require(len(claims) == len(VOLUMES) and not set(claims.values()) & set(old_claims.values()), f"not all PVCs are new: {claims}")
-        return samples
 
 
 def decommission(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -214,9 +218,8 @@ def decommission(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 def replace_ledger_volume(site: Repairs) -> None:
     """This also shows that the sampler detects a missing replica."""
     pod = site.busy_bookie()
-    samples = site.replace_bookie("replaced a bookie with a deleted ledger volume", pod, lambda: site.delete_volumes("ledger", pod),
-                                  (f"Wait for Pod/{pod} to be ready",))
-    require(any(sample.lacks_replicas() for sample in samples), "the sampler did not detect the lost replica")
+    site.replace_bookie("replaced a bookie with a deleted ledger volume", pod, lambda: site.delete_volumes("ledger", pod),
+                        (f"Wait for Pod/{pod} to be ready",))
     before = site.claims(), site.cookies(pod)
     site.apply(f"--replace={pod}")
     require((site.claims(), site.cookies(pod)) == before, "a second --replace changed the volumes or the bookie ID")
@@ -233,8 +236,7 @@ def replace(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         cluster.misses(cluster.nodes[-1])
         site.stack.kubectl("delete", "pod", pod, "--wait=false")  # Kubernetes does the same after five minutes.
 
-    samples = site.replace_bookie("replaced a bookie on a lost node", pod, lose_node)
-    require(samples[0].lists(pod), f"{pod} stored no ledger")
+    site.replace_bookie("replaced a bookie on a lost node", pod, lose_node)
     replace_member(site, "zookeeper-1")
     refuse_data_loss(site)
 
