@@ -181,7 +181,7 @@ void report_property(const CheckedServer& server, const ActiveProperty& active, 
   // A variable can contain several properties.
   const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
   report(server.run, active.cause, severity, code, concat({needs_name ? setting.spelling + ": " : "", message}), std::move(hint),
-         setting.secret || is_secret_key(setting.spelling));
+         setting.secret);
 }
 
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules) {

@@ -16,7 +16,7 @@ constexpr std::string_view kPermitDeletion = "pravegagen.io/permit-deletion";
 
 // A null value removes the annotation.
 Value annotation_patch(std::string_view key, Value value) {
-  return Value::map({{"metadata", Value::map({{"annotations", Value::map({{std::string(key), std::move(value)}})}})}});
+  return Value::map({{"metadata", Value::map({{"annotations", Value::map({{key, std::move(value)}})}})}});
 }
 
 Action merge_patch_action(std::string what, const ComparedObject& set, const Value& patch) {

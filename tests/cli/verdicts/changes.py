@@ -24,17 +24,15 @@ def stack(apache=False, zones=False, mode="hardened"):
     if zones:
         bookies["rackAwareness"] = {"zones": ["a", "b", "c"]}
     pravega = {"version": "0.13.0", "pravega": {}}
+    variables = {}
     if mode == "operator":
-        bookies["zookeeperUri"] = "zk-client:2181"
+        bookies |= {"zookeeperUri": "zk-client:2181", "envVars": "extra"}
+        variables = changed({}, [(VARIABLES, ["data"], {"PRAVEGA_CLUSTER_NAME": "pv"})])
         pravega |= {"zookeeperUri": "zk-client:2181", "bookkeeperUri": "bk-bookie-headless:3181", "pravega": {
             "segmentStoreResources": {"requests": {"cpu": "1", "memory": "4Gi"}, "limits": {"cpu": "2", "memory": "4Gi"}},
             "segmentStoreJVMOptions": ["-Xmx1g", "-XX:MaxDirectMemorySize=2g"], "options": {"pravegaservice.cache.size.max": "1073741824"}}}
     return {ZK: resource(ZK, "zk", zookeeper), BK: resource(BK, "bk", bookies), PV: resource(PV, "pv", pravega),
-            CONFIG: {"apiVersion": VERSIONS[CONFIG], "kind": CONFIG, "spec": {"mode": mode}}}
-
-
-STACKS = {"pravega images": stack(), "pravega images, zones": stack(zones=True), "apache images": stack(apache=True),
-          "apache images, zones": stack(apache=True, zones=True), "operator mode": stack(mode="operator")}
+            CONFIG: {"apiVersion": VERSIONS[CONFIG], "kind": CONFIG, "spec": {"mode": mode}}} | variables
 
 
 def changed(documents, *changes):
@@ -46,6 +44,10 @@ def changed(documents, *changes):
             parent = parent.setdefault(key, {})
         parent[path[-1]] = copy.deepcopy(value)
     return documents
+
+
+STACKS = {"pravega images": stack(), "pravega images, zones": stack(zones=True), "apache images": stack(apache=True),
+          "apache images, zones": stack(apache=True, zones=True), "operator mode": stack(mode="operator")}
 
 
 def spec(kind, path, value):

@@ -40,11 +40,16 @@ def as_live(objects):
     return {"apiVersion": "v1", "kind": "List", "items": objects + claims}
 
 
-def renames_unused_ensemble(before, after):
-    """In a live state, a ZooKeeper ensemble that none of the input's servers use looks like one that another input manages."""
-    name = before[ZK]["metadata"]["name"]
-    is_used = any(before[kind]["spec"].get("zookeeperUri", name).startswith(name) for kind in (BK, PV))
-    return name != after[ZK]["metadata"]["name"] and not is_used
+def renames_disconnected_resource(base, before, after):
+    """In a live state, a resource that is not connected to the input's other resources looks like one that another input manages."""
+    def identities(documents):
+        return [documents[kind]["metadata"] for kind in (ZK, BK, PV)]
+
+    def addresses(documents):
+        return [documents[kind]["spec"].get(field) for kind in (BK, PV) for field in ("zookeeperUri", "bookkeeperUri", "envVars")]
+
+    is_connected = addresses(before) == addresses(base) and (identities(before) == identities(base) or not any(addresses(base)))
+    return identities(before) != identities(after) and not is_connected
 
 
 class Judge:
@@ -91,7 +96,7 @@ class Judge:
         before, after = STACKS[name], changed(STACKS[name], *changes)
         if is_backward:
             before, after = after, before
-        if renames_unused_ensemble(before, after):
+        if renames_disconnected_resource(STACKS[name], before, after):
             return None
         old, new = self.render(before), self.render(after)
         if old is None or new is None or old == new:
