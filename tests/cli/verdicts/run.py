@@ -40,21 +40,29 @@ def as_live(objects):
     return {"apiVersion": "v1", "kind": "List", "items": objects + claims}
 
 
-def renames_disconnected_resource(base, before, after):
-    """In a live state, a resource that is not connected to the input's other resources looks like one that another input manages."""
+def live_state_cannot_tell(base, before, after):
+    """Returns the reason why a live state lacks information that the previous input has. docs/change-checks.md lists these limits."""
     def identities(documents):
         return [documents[kind]["metadata"] for kind in (ZK, BK, PV)]
 
     def addresses(documents):
         return [documents[kind]["spec"].get(field) for kind in (BK, PV) for field in ("zookeeperUri", "bookkeeperUri", "envVars")]
 
+    def storage_class(documents):
+        storage = documents[PV]["spec"]["pravega"].get("longtermStorage", {})
+        return storage.get("filesystem", {}).get("persistentVolumeClaimTemplate", {}).get("storageClassName")
+
+    renamed = [old != new for old, new in zip(identities(before), identities(after), strict=True)]
     is_connected = addresses(before) == addresses(base) and (identities(before) == identities(base) or not any(addresses(base)))
-    return identities(before) != identities(after) and not is_connected
+    if any(renamed) and (not is_connected or all(renamed[1:])):
+        return "a renamed resource that no remaining one uses"
+    return "a removed storageClassName" if storage_class(before) and not storage_class(after) else None
 
 
 class Judge:
     def __init__(self, command):
         self.command = command
+        self.limits = []
 
     def run(self, *words, text=""):
         return subprocess.run([self.command, *words], input=text, capture_output=True, text=True, check=False)
@@ -71,7 +79,7 @@ class Judge:
         findings = sorted((one["code"], one["verdict"], one["object"], one["message"]) for one in plan["findings"])
         return result.returncode, findings, sorted((one["code"], one["object"], one["message"]) for one in plan["blockers"])
 
-    def compare(self, before, rendered, after):
+    def compare(self, before, rendered, after, limit):
         """Returns the findings, and how the three commands disagree."""
         with tempfile.TemporaryDirectory() as directory:
             old, live = pathlib.Path(directory, "old.yaml"), pathlib.Path(directory, "live.json")
@@ -81,6 +89,9 @@ class Judge:
             from_old, from_live = self.plan("--old", old, after), self.plan("--live", live, after)
         code, findings, blockers = from_old
         problems = [] if from_old == from_live else [f"plan --old: {from_old}", f"plan --live: {from_live}"]
+        if problems and limit and set(from_live[1]) <= set(findings):
+            self.limits.append(limit)
+            problems = []
         expected = {(code, verdict in BLOCKING | {"needsPlan"}, message) for code, verdict, _, message in findings}
         reported = {(one["code"], one["severity"] == "error", one["message"].removeprefix("data loss: "))
                     for one in json.loads(validated.stdout)["diagnostics"] if one["code"].startswith("PVG19")}
@@ -96,12 +107,11 @@ class Judge:
         before, after = STACKS[name], changed(STACKS[name], *changes)
         if is_backward:
             before, after = after, before
-        if renames_disconnected_resource(STACKS[name], before, after):
-            return None
         old, new = self.render(before), self.render(after)
         if old is None or new is None or old == new:
             return ([], [f"{name}: {changes} is rejected or has no effect"]) if known else None
-        findings, problems = self.compare(before, old, after)
+        limit = live_state_cannot_tell(STACKS[name], before, after)
+        findings, problems = self.compare(before, old, after, limit)
         if known and known not in {(code, verdict) for code, verdict, _, _ in findings}:
             problems.append(f"expected {known}, got {findings}")
         return findings, [f"{name}: {changes}{' backward' if is_backward else ''}\n    " + "\n    ".join(problems)] if problems else []
@@ -161,6 +171,7 @@ def main():
         failures.append("there are fewer valid changes than requested")
     print(*failures, sep="\n")
     print(f"{len(known)} known changes, {len(singles)} single changes, {len(pairs)} pairs: {len(failures)} failures")
+    print("Found only with --old:", dict(Counter(judge.limits)))
     print("Findings:", ", ".join(f"{code} {verdict} {count}" for (code, verdict), count in sorted(verdicts.items())))
     return 1 if failures else 0
 
