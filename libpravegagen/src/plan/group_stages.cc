@@ -225,7 +225,9 @@ class GroupPlanner {
     const WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
-    const bool is_only_fewer = is_stepwise && change.difference->fields.size() == 1;
+    // An interrupted plan can leave its permit annotation behind. The removal ends with an exact update, which resets the annotations.
+    const auto is_more_than_annotation = [](const FieldChange& field) { return !is_at_or_below(field.path, "metadata.annotations"); };
+    const bool is_only_fewer = is_stepwise && std::ranges::count_if(change.difference->fields, is_more_than_annotation) == 1;
     if (!is_only_fewer) {
       add_change(group, change, what, is_stepwise, std::move(stage));
     } else if (!stage.actions.empty()) {
