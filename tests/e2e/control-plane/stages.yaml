@@ -4,6 +4,8 @@
 #   plane/run-for: 5s        Job Pods only: how long before they finish (1s)
 #   plane/exit-code: "1"     Job Pods only: how they finish (0)
 #   plane/stop-after: 20s    how long the Pod stays Terminating (0s)
+# A new Pod's Ready condition is backdated, so that rollouts do not wait for
+# minReadySeconds. The tests on real nodes do wait for it.
 # Nodes are Ready while they have the label plane/kubelet=fake: without it
 # nobody renews their Lease, and the node controller gives them up for dead.
 apiVersion: kwok.x-k8s.io/v1alpha1
@@ -62,7 +64,7 @@ spec:
       - {type: PodReadyToStartContainers, status: "True", lastTransitionTime: {{ $now }}}
       - {type: Initialized, status: "True", lastTransitionTime: {{ $now }}}
       - {type: ContainersReady, status: {{ $flag }}, lastTransitionTime: {{ $now }}}
-      - {type: Ready, status: {{ $flag }}, lastTransitionTime: {{ $now }}}
+      - {type: Ready, status: {{ $flag }}, lastTransitionTime: "2020-01-01T00:00:00Z"}
       {{ range .spec.readinessGates }}
       - {type: {{ .conditionType | Quote }}, status: "True", lastTransitionTime: {{ $now }}}
       {{ end }}
