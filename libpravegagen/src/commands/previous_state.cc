@@ -25,6 +25,11 @@ Run read_previous(const std::vector<Source>& sources, std::size_t new_count, con
   return read(sources, options, problems, new_count);
 }
 
+// With these errors the objects are incomplete or ambiguous.
+bool spoils_objects(const Diagnostic& problem) {
+  return problem.severity == Severity::error && (problem.code == Code::duplicate_in_outcome || problem.code == Code::bad_overlay);
+}
+
 std::vector<ComparedObject> input_config_maps(const Run& run) {
   std::vector<ComparedObject> out;
   for (const InputConfigMap& map : run.program.config_maps)
@@ -47,18 +52,12 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
   Diagnostics problems;
   Run& run = state.run;
   run = read_previous(sources, new_count, now, options, problems);
-  const bool is_decoded = is_readable(problems);
-  if (is_decoded) {
-    run.platform.tool = now.platform.tool;  // The annotations for a tool are not a change.
-    complete(sources, options, run, problems);
-    compile(run, problems);
-  }
+  run.platform.tool = now.platform.tool;  // The annotations for a tool are not a change.
+  const bool is_usable = compile_despite_rules(sources, options, run, problems);
   for (const Diagnostic& problem : problems.all()) {
     if (problem.severity != Severity::error) continue;
-    // With these errors the objects are missing or ambiguous.
-    const bool is_fatal = !is_decoded || problem.code == Code::duplicate_in_outcome || problem.code == Code::bad_overlay;
-    if (is_fatal) diagnostics.add(problem);
-    if (!is_fatal && !state.ignored_error) state.ignored_error = problem;
+    if (!is_usable && (run.graph.nodes.empty() || spoils_objects(problem))) diagnostics.add(problem);
+    if (is_usable && !state.ignored_error) state.ignored_error = problem;
   }
   // A comparison needs only the trees and the roles of the old objects.
   run.model = {};
@@ -85,6 +84,13 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
 }
 
 }  // namespace
+
+bool compile_despite_rules(const std::vector<Source>& sources, const CompileOptions& options, Run& run, Diagnostics& problems) {
+  if (!is_readable(problems)) return false;
+  complete(sources, options, run, problems);
+  compile(run, problems);
+  return std::none_of(problems.all().begin(), problems.all().end(), spoils_objects);
+}
 
 PreviousState previous_state(const std::vector<Source>& sources, std::size_t new_count, OldState old, const Run& now,
                              const CompileOptions& options, Diagnostics& diagnostics) {

@@ -21,6 +21,10 @@ struct PreviousState {
   std::optional<Diagnostic> ignored_error;  // The first validation error of the previous input.
 };
 
+// Compiles a run that has been read, even if validation rules reject it. Returns whether its objects can be compared.
+[[nodiscard]] bool compile_despite_rules(const std::vector<Source>& sources, const CompileOptions& options, Run& run,
+                                         Diagnostics& problems);
+
 // Reads the sources from `new_count` on as the old side. The state is usable unless this adds an error to `diagnostics`.
 //
 // A previous input only has to be decodable. Validation rules do not reject it, because a user must be able to plan the way out of a

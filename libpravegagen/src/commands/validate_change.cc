@@ -43,15 +43,21 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
 
 CompileResult validate_change(const std::vector<Source>& sources, std::size_t new_count, const CompileOptions& options) {
   CompileResult result;
-  const Run now = compiled(sources, options, result.diagnostics, 0, new_count);
+  Run now = compiled(sources, options, result.diagnostics, 0, new_count);
   result.objects = rendered_objects(now.graph);
-  const bool is_valid = !result.diagnostics.has_errors();
+  bool is_comparable = !result.diagnostics.has_errors();
+  if (!is_comparable) {
+    // One run reports both the errors of the input and its unsafe changes.
+    Diagnostics known;
+    now = read(sources, options, known, 0, new_count);
+    is_comparable = compile_despite_rules(sources, options, now, known);
+  }
   if (!refuse_blank(sources, new_count, result.diagnostics)) {
     Diagnostics problems;
     const PreviousState state = previous_state(sources, new_count, OldState::resources, now, options, problems);
     if (problems.has_errors()) {
       report_unusable(problems, result.diagnostics);
-    } else if (is_valid) {
+    } else if (is_comparable) {
       report_findings(sources, options, state, now, result.diagnostics);
     }
   }

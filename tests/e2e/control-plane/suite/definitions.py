@@ -395,6 +395,8 @@ UPDATES = (
 # Values of options that are not free texts, by the last one that their rule has: the storage of ledgers that no other reads is that itself.
 DB_LEDGERS = "org.apache.bookkeeper.bookie.storage.ldb.DbLedgerStorage"
 OTHER_VALUES = {"true": "false", "false": "true", "BOOKKEEPER": "INMEMORY", DB_LEDGERS: DB_LEDGERS}
+# The image's start script overrides these options. The CRD cannot know that, so it rejects a change that validate --old finds harmless.
+SET_BY_THE_IMAGE = {"extendeds3.bucket", "extendeds3.prefix", "filesystem.root", "hdfs.root", "pravegaservice.storage.impl.name"}
 OPTION_RULE = re.compile(r"^the option (\S+) .*because existing data depends on it$")
 
 
@@ -410,7 +412,13 @@ def option_updates(definitions):
             otherwise = re.search(r"'([^']*)'\)$", rule["rule"]).group(1)
             other = OTHER_VALUES.get(otherwise) or (str(int(otherwise) + 1) if otherwise.isdigit() else "/other")
             after = {"options": {found.group(1): other}}
-            yield (f"the option {found.group(1)}", kind, {}, after if kind == BOOKIES else {"pravega": after}, False)
+            if kind == BOOKIES:
+                yield (f"the option {found.group(1)}", kind, {}, after, False)
+                continue
+            # A storage option matters only if that type of storage is in use.
+            storage = found.group(1).split(".")[0].upper()
+            used = {"longtermStorage": {"custom": {"env": {"TIER2_STORAGE": storage}}}} if storage in ("AZURE", "GCP", "S3") else {}
+            yield (f"the option {found.group(1)}", kind, {"pravega": used}, {"pravega": used | after}, False)
 
 
 def update(api, program, name, case, namespace, refusals):
@@ -427,7 +435,10 @@ def update(api, program, name, case, namespace, refusals):
     failures = []
     if answer.ok != allowed:
         failures.append("the server " + ("accepts" if answer.ok else f"refuses it: {answer.message[:400]}"))
-    said = errors(said_of_change(program, old, new))
+    said = said_of_change(program, old, new)
+    if what.removeprefix("the option ") in SET_BY_THE_IMAGE:
+        return failures + [f"validate --old says {d['message']}" for d in said if d["code"].startswith("PVG19")]
+    said = errors(said)
     lost = [d for d in said if d["code"] in ("PVG1903", "PVG1904", "PVG1905", "PVG1907", "PVG1910")] or [
         d for d in said if d["code"] in UNDECIDED]  # an input that is refused by itself is not compared
     if bool(lost) == allowed:

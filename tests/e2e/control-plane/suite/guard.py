@@ -34,6 +34,9 @@ def await_policy(plane, is_active):
         return None if answer.ok != is_active else f"the answer is {answer.status}"
 
     wait_until("the admission policy", PATIENCE, pending)
+    # The probe must not show up in the status of a cluster.
+    api.merge("apps/v1", "StatefulSet", "default", "guard-probe", {"metadata": {"annotations": {"pravegagen.io/permit-deletion": "true"}}})
+    plane.kubectl("-n", "default", "delete", "statefulset/guard-probe", "--cascade=foreground").check_returncode()
 
 
 def install(plane, pravegagen):
