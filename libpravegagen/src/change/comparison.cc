@@ -116,7 +116,8 @@ void Comparison::report_cluster(const ComparedObject& object, Finding finding) {
   const ClusterName cluster = cluster_of(object);
   finding.object = concat({cluster.kind, "/", cluster.name});
   // Released versions named the first workload that has the setting, which is not always the one that reads it.
-  if (const auto found = clusters.find(cluster); found != clusters.end()) {
+  if (const auto found = clusters.find(cluster); found != clusters.end() && !found->second.after.empty()) {
+    finding.workload = title(*found->second.after.front());
     for (const ComparedObject* workload : found->second.after) finding.aliases.push_back(code_text(finding.code) + "=" + title(*workload));
   }
   report_object(object, std::move(finding));

@@ -36,6 +36,7 @@ struct Finding {
   ClusterName cluster = {};
   std::vector<std::string> aliases = {};  // Other --accept values that match this finding.
   const Document* resource = nullptr;     // The custom resource: the new one, or the old one if the new input lacks it.
+  std::string workload = {};              // The first workload of the custom resource, if the finding is about that resource.
 
   // Returns the --accept value, such as "PVG1907=PravegaCluster/pravega".
   [[nodiscard]] std::string key() const;

@@ -36,8 +36,16 @@ std::string accepted_note(const std::string& object, const std::string& message)
   return "You acknowledged this data loss with --accept: " + object + ": " + message + ".";
 }
 
+// Programs can rely on the object that a blocker names. In a live plan, and for findings about the pods' volumes, that is the workload.
+std::string blocked_object(const change::Finding& finding, OldState old) {
+  const bool is_about_pods = finding.code == Code::left_files || finding.code == Code::fewer_bookies || finding.subject == "directories";
+  const bool names_workload = old == OldState::live ? finding.code != Code::resource_gone : is_about_pods;
+  return names_workload && !finding.workload.empty() ? finding.workload : finding.object;
+}
+
 // A plan handles some findings itself. The others become blockers, warnings or notes.
-void report_findings(std::vector<change::Finding> findings, FindingReports& reports, Stages& stages, Diagnostics& diagnostics) {
+void report_findings(std::vector<change::Finding> findings, OldState old, FindingReports& reports, Stages& stages,
+                     Diagnostics& diagnostics) {
   using change::Verdict;
   std::erase_if(findings, [&](const change::Finding& finding) {
     const bool is_accepted = reports.accepts(finding);
@@ -53,7 +61,7 @@ void report_findings(std::vector<change::Finding> findings, FindingReports& repo
       continue;
     }
     stages.blockers.push_back({finding.verdict == Verdict::data_loss ? Risk::data_loss : Risk::forbidden, finding.code,
-                               std::move(finding.object), located[i].path.text(), std::move(finding.message), std::move(finding.hint),
+                               blocked_object(finding, old), located[i].path.text(), std::move(finding.message), std::move(finding.hint),
                                located[i].location});
   }
 }
@@ -196,7 +204,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
   const std::vector<change::Finding> findings = change_findings(state, now, state.after, differences);
   FindingReports reports(sources, options, state, now);
-  report_findings(findings, reports, stages, result.diagnostics);
+  report_findings(findings, old, reports, stages, result.diagnostics);
   if (state.ignored_error) {
     stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +
                            "). This plan assumes that the cluster runs it anyway. If it was rendered in another mode, pass --old-mode.");

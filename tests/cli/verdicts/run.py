@@ -77,7 +77,7 @@ class Judge:
             return result.returncode, [(f"plan {option} failed", "", "", result.stderr)], []
         plan = json.loads(result.stdout)
         findings = sorted((one["code"], one["verdict"], one["object"], one["message"]) for one in plan["findings"])
-        return result.returncode, findings, sorted((one["code"], one["object"], one["message"]) for one in plan["blockers"])
+        return result.returncode, findings, sorted((one["code"], one["message"]) for one in plan["blockers"])
 
     def compare(self, before, rendered, after, limit):
         """Returns the findings, and how the three commands disagree."""
@@ -97,7 +97,7 @@ class Judge:
                     for one in json.loads(validated.stdout)["diagnostics"] if one["code"].startswith("PVG19")}
         if reported != expected or validated.returncode != (3 if any(is_error for _, is_error, _ in expected) else 0):
             problems += [f"validate --old exits with {validated.returncode}: {reported}", f"plan --old: {findings}"]
-        if blockers != [(code, name, message) for code, verdict, name, message in findings if verdict in BLOCKING] or code != bool(blockers):
+        if blockers != sorted((code, message) for code, verdict, _, message in findings if verdict in BLOCKING) or code != bool(blockers):
             problems.append(f"plan exits with {code}; its blockers {blockers} are not its blocking findings {findings}")
         return findings, problems
 

@@ -50,4 +50,4 @@ def without_size_job(cluster: Cluster, pravegagen: pathlib.Path) -> None:
             raise Failed(f"{name}: the znode is lost")
 
 
-CASES = {"without-size-job": (without_size_job, 1)}
+CASES = {"without-size-job": (without_size_job, 2)}
