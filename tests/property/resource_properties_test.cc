@@ -258,7 +258,7 @@ RC_GTEST_PROP(Resources, ConvertedTheyRenderTheSame, ()) {
   RC_PRE(!converted.diagnostics.has_errors());
   const std::vector<Source> current = {{"input", converted.output}};
   RC_ASSERT(difference(outcome(convert(current, options(mode), OutputFormat::yaml)), converted.output) == "");
-  const auto direct = render(sources, options(mode), OutputFormat::yaml);
+  const auto direct = render(sources, without_admission(mode), OutputFormat::yaml);
   RC_CLASSIFY(!direct.output.empty(), "rendered");
   const auto through = render(current, without_admission(mode), OutputFormat::yaml);
   RC_ASSERT(difference(through.output, direct.output) == "");
