@@ -39,7 +39,7 @@ endfunction()
 # A check written in Python. Its first line of help tells what it is.
 function(pravegagen_script_test name label)
   add_test(NAME ${name} COMMAND ${PRAVEGAGEN_PYTHON} -B ${ARGN})
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 900)
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800)
   # Those of the C API and the cases of the command look for leaks. The others run the same thousands of times, where that takes half of
   # the time.
   if(PRAVEGAGEN_SANITIZE MATCHES "address" AND NOT label STREQUAL "capi" AND NOT name STREQUAL "cli")

@@ -246,6 +246,11 @@ void inherit_pod_settings(const WorkloadModel& workload, kube::PodTemplate& job)
   };
   inherit(workload.labels.pod, "labels", job.metadata.labels);
   inherit(workload.pod_annotations, "annotations", job.metadata.annotations);
+  // The inherited user can be root only inside the servers' user namespace.
+  if (const Value* host_users = spec.find("hostUsers")) {
+    job.merged = kube::pod_template_value(job);
+    job.merged.find("spec")->set("hostUsers", *host_users);
+  }
 }
 
 kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {
