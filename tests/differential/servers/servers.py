@@ -12,7 +12,7 @@ import tempfile
 from collections.abc import Callable, Iterable, Sequence
 
 HERE = pathlib.Path(__file__).resolve().parent
-POM = HERE.parents[1] / "e2e/real-pravega/pom.xml"
+POM = HERE.parents[1] / "e2e/images/pom.xml"
 CACHE = pathlib.Path(os.environ.get("PRAVEGAGEN_CACHE") or pathlib.Path.home() / ".cache/pravegagen")
 # Documents for one run of `validate`.
 BATCH = 10_000
@@ -38,7 +38,7 @@ class Server:
     product: str  # the catalogue's table
     release: str  # of the product
     image: str  # the Pravega release that the image belongs to
-    profile: str  # of tests/e2e/real-pravega/pom.xml
+    profile: str  # of tests/e2e/images/pom.xml
     versions: tuple[str, ...]  # -Dpravega.version=… for that file
     jvm: tuple[str, ...]  # as rendered
     document: Callable[[str, Settings], object]  # a resource of that name with these settings

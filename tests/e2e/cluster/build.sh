@@ -8,7 +8,7 @@ tests=$(dirname -- "$here")
 debian=(containerd runc containernetworking-plugins nftables libnftables1 libnftnl11)
 
 bin=$("$tests/control-plane/build.sh" kube-apiserver etcd kube-controller-manager kube-scheduler kubectl kubelet kube-proxy coredns | tail -n 1)
-made_of=$(cd -- "$tests" && { cat cluster/{build.sh,images.py,unpack.sh}; find real-pravega/{pom.xml,images,java,suite/images.py} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
+made_of=$(cd -- "$tests" && { cat cluster/{build.sh,unpack.sh}; find images/{pom.xml,files,java,*.py} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
 made=$home/files-${made_of:0:10}
 
 mkdir -p "$home"
@@ -22,7 +22,7 @@ if [[ ! -d $made ]]; then
   download() { (cd "$fresh/debs" && apt-get download "${debian[@]}" >&2); }
   download 2>/dev/null || { apt-get update --quiet >&2 && download; }
   for deb in "$fresh"/debs/*.deb; do dpkg -x "$deb" "$fresh/tools"; done
-  "$here/images.py" "$fresh/images.tar" >&2
+  "$tests/images/archive.py" "$fresh/images.tar" >&2
   "$here/unpack.sh" "$fresh" >&2
   rm -r "$fresh/debs" "$fresh/images.tar"
   mv "$fresh" "$made"

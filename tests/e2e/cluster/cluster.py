@@ -13,8 +13,8 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "real-pravega"))
-from suite import images as real_pravega
+sys.path.insert(0, str(HERE.parent / "images"))
+from image_store import Store
 
 K = HERE / "k"
 
@@ -176,7 +176,7 @@ class Stack:
 
     def client(self, *steps: str) -> None:
         if self.outside:
-            store = real_pravega.Store(print)
+            store = Store(print)
             paths = f"{store.classes}/client:{store.classpath('client')}"
             self.cluster.inside("env", f"CONTROLLER_URI=tcp://{self.outside}", "java", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", paths, "Client", 240, *steps)
             return

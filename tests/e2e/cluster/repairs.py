@@ -12,7 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 import certificates
-from cluster import HERE, Cluster, Failed, real_pravega, timed, wait_until
+from cluster import HERE, Cluster, Failed, Store, timed, wait_until
 from moves import BK, POLICIES, PV, TWO_COPIES, ZK, Owner
 
 BOOKIE = "bookkeeper-bookie"
@@ -94,7 +94,7 @@ class Repairs(Owner):
 
     def start_sampler(self) -> None:
         folder = self.cluster.state / "sampler"
-        classpath = real_pravega.Store(print).classpath("bookkeeper")
+        classpath = Store(print).classpath("bookkeeper")
         subprocess.run(["javac", "-proc:none", "-cp", classpath, "-d", folder, HERE / "ReplicaSampler.java"], check=True)
         compiled = {file.name: base64.b64encode(file.read_bytes()).decode() for file in folder.iterdir()}
         script = ('exec java -XX:TieredStopAtLevel=1 -Xverify:none -Xmx128m -cp "/sampler:$(cat /opt/classpath)" ReplicaSampler '

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""images.py OUT.tar: the container images, made without a registry, as an archive that `ctr images import` takes.
+"""archive.py OUT.tar: the container images, made without a registry, as an archive that `ctr images import` takes.
 
 The layer below all of them is made of Debian packages that this machine has installed. Above it lie the jars and stand-ins of
-tests/e2e/real-pravega, laid out by its own suite/images.py. No name of a registry is written: containerd adds it, as for `docker load`.
+this directory, laid out by image_store.py. No name of a registry is written: containerd adds it, as for `docker load`.
 """
 from __future__ import annotations
 
@@ -21,8 +21,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "real-pravega"))
-from suite import images as real_pravega
+import image_store
 
 WANTED = ["bash", "coreutils", "curl", "dash", "findutils", "grep", "hostname", "iproute2", "jq", "libc-bin", "mawk", "openjdk-17-jre-headless",
           "procps", "python3-minimal", "sed", "socat", "util-linux"]
@@ -150,7 +149,7 @@ def component(layer: Layer, stand_ins: pathlib.Path, jars: Iterable[str], workdi
 
 
 def main() -> None:
-    store = real_pravega.Store(lambda line: print(line, flush=True))
+    store = image_store.Store(lambda line: print(line, flush=True))
     manifest: list[dict[str, Any]] = []
     with tempfile.TemporaryDirectory(dir=pathlib.Path(sys.argv[1]).parent) as folder, tarfile.open(sys.argv[1], "w") as archive:
         scratch = pathlib.Path(folder)

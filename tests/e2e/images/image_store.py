@@ -10,7 +10,7 @@ import pathlib
 import shutil
 import subprocess
 
-HERE = pathlib.Path(__file__).resolve().parent.parent
+HERE = pathlib.Path(__file__).resolve().parent
 # The official images, by their releases; they have none of the operator's and Pravega's scripts.
 OFFICIAL = ("zookeeper-3.8", "zookeeper-3.9", "bookkeeper-4.17")
 SCRIPTS = shutil.ignore_patterns("common.sh", "zookeeper*.sh", "pravega_entrypoint.sh", "bk_server.conf", "log4j.properties")
@@ -51,6 +51,13 @@ class Store:
     def classpath(self, name):
         return (self.libraries / f"{name}.cp").read_text()
 
+    def compiled(self, source, profile):
+        """Compiles one Java file for Java 11 against the class path of a profile, and returns the cached directory of its classes."""
+        classes = self.libraries / f"{source.stem}-{profile}-{_digest(source)}"
+        if not classes.exists():
+            _once(classes, lambda folder: _run("javac", "--release", "11", "-proc:none", "-cp", self.classpath(profile), "-d", folder, source))
+        return classes
+
     def jars(self):
         """The folder that all class paths lie in."""
         return os.path.commonpath([jar for name in PROFILES for jar in self.classpath(name).split(":")])
@@ -69,7 +76,7 @@ class Store:
         made = {}
         for name in PROFILES:
             server = name.split("-")[0]
-            source = HERE / "images" / server
+            source = HERE / "files" / server
             if source.exists():
                 shutil.copytree(source, folder / name, ignore=SCRIPTS if name in OFFICIAL else None)
             (folder / name / "opt/libs").mkdir(parents=True)
@@ -145,10 +152,6 @@ def _classes(folder, store):
     zookeeper = store.classpath("zookeeper")
     _run("javac", "-cp", zookeeper, "-d", folder / "client", HERE / "java/Writer.java")
     _run("javac", "-cp", zookeeper, "-d", folder / "zu", HERE / "java/Zu.java")
-    _run("javac", "-cp", store.classpath("pravega"), "-d", folder / "client", HERE / "java/Fault.java")
-    _run("javac", "-d", folder / "hold", HERE / "java/Hold.java")
-    (folder / "hold.mf").write_text("Agent-Class: Hold\n")
-    _run("jar", "cfm", folder / "hold.jar", folder / "hold.mf", "-C", folder / "hold", ".")
     # A line of a jar's manifest holds 72 bytes at most; a longer one goes on after a space.
     text = "Class-Path: " + " ".join(pathlib.Path(jar).as_uri() for jar in zookeeper.split(":"))
     lines = [text[:70]] + [" " + text[i:i + 70] for i in range(70, len(text), 70)]
