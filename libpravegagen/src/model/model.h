@@ -181,8 +181,9 @@ struct AutoscalerModel {
 struct NetworkPeerModel {
   std::string namespace_;  // empty: the policy's own
   bool any_namespace = false;
-  TextMap pods;      // none: all
-  std::string cidr;  // set: these addresses, and none of the above counts
+  TextMap pods;         // none: all
+  std::string cidr;     // set: these addresses, and none of the above counts
+  Value verbatim = {};  // If set, this is a NetworkPolicyPeer of the user's, and the other members are ignored.
 };
 
 struct NetworkPortModel {
@@ -234,6 +235,9 @@ struct WorkloadModel {
   kube::Command command;      // none: the image's entry point
   std::vector<EnvModel> env;  // ours, before the user's
   std::vector<ScratchModel> scratch;
+  std::vector<std::string> disposable_volumes;  // Cluster Autoscaler may discard these emptyDirs.
+  bool read_only_root = false;
+  Value job_metadata;  // The user's labels and annotations for the pods of Jobs, or null.
   std::vector<PreparationModel> preparations;
   std::optional<SecretPropertiesModel> secret_properties;
   kube::Command pre_stop;
@@ -442,6 +446,9 @@ struct ZookeeperModel {
   std::optional<ZookeeperSizeJobModel> size_job;
   std::optional<ClaimModel> claim;  // without one the data is in an emptyDir
   Value empty_dir;
+  std::optional<ClaimModel> log_claim;  // If set, the transaction log has its own volume, mounted at log_directory.
+  std::string log_directory;
+  bool sidecars_first = false;  // zookeeper-operator lists the sidecars before the server's container.
 };
 
 struct Model {

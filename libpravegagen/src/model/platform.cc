@@ -57,6 +57,12 @@ std::optional<ScalerRange> range_of(const std::optional<AutoscalerConfig>& confi
   return ScalerRange{config->min.value_or(1), config->max.value_or(1), config->cpu.value_or(kCpu)};
 }
 
+Value metadata_value(const std::optional<TextMap>& texts) {
+  Value out;
+  for (const auto& [key, value] : texts.value_or(TextMap{})) out.set(key, value);
+  return out;
+}
+
 // A repository's first part names a registry when it looks like a host.
 bool has_registry(std::string_view repository) {
   const std::size_t slash = repository.find('/');
@@ -90,6 +96,11 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
   }
   platform.pod_security = pod_security_of(spec.pod_security.value_or(""));
   platform.fixed_users = spec.fixed_users.value_or(true);
+  platform.read_only_root = spec.read_only_root_filesystem.value_or(false);
+  if (spec.jobs) {
+    platform.job_metadata =
+        Value::map({{"annotations", metadata_value(spec.jobs->pod_annotations)}, {"labels", metadata_value(spec.jobs->pod_labels)}});
+  }
   platform.tool = tool_of(spec.tool.value_or(""));
   if (spec.autoscaling) {
     platform.controller_scaler = range_of(spec.autoscaling->controller);

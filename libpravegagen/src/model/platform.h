@@ -70,6 +70,8 @@ struct Platform {
   TextMap digests;
   PodSecurity pod_security = PodSecurity::restricted;
   bool fixed_users = true;  // pods name the ids that they run with
+  bool read_only_root = false;
+  Value job_metadata;  // The labels and annotations for the pods of Jobs, or null.
   std::string controller_priority;
   std::string segment_store_priority;
   std::string bookie_priority;

@@ -65,6 +65,11 @@ struct PriorityClassesConfig {
   std::optional<std::string> zookeeper;
 };
 
+struct JobsConfig {
+  std::optional<TextMap> pod_labels;
+  std::optional<TextMap> pod_annotations;
+};
+
 // What must survive: a number of losses of each kind.
 struct SurvivesConfig {
   std::optional<std::int32_t> bookies;
@@ -103,6 +108,8 @@ struct RenderConfigSpec {
   std::optional<ImagesConfig> images;
   std::optional<std::string> pod_security;
   std::optional<bool> fixed_users;
+  std::optional<bool> read_only_root_filesystem;
+  std::optional<JobsConfig> jobs;
   std::optional<NetworkPolicyConfig> network_policy;
   std::optional<MonitoringConfig> monitoring;
   std::optional<AutoscalingConfig> autoscaling;
@@ -133,6 +140,8 @@ template <>
 const Table& table_of<CertManagerConfig>();
 template <>
 const Table& table_of<PriorityClassesConfig>();
+template <>
+const Table& table_of<JobsConfig>();
 template <>
 const Table& table_of<SurvivesConfig>();
 template <>

@@ -151,6 +151,20 @@ const Table& table_of<PriorityClassesConfig>() {
 }
 
 template <>
+const Table& table_of<JobsConfig>() {
+  static constexpr Field kFields[] = {
+      field<&JobsConfig::pod_labels>(
+          "podLabels", {.doc = "Labels added to the pods of all Jobs. They take precedence over the labels that a Job inherits from its "
+                               "component, and over the default `sidecar.istio.io/inject: \"false\"`."}),
+      field<&JobsConfig::pod_annotations>(
+          "podAnnotations", {.doc = "Annotations added to the pods of all Jobs. They take precedence over the annotations that a Job "
+                                    "inherits from its component, and over the default `linkerd.io/inject: disabled`."}),
+  };
+  static constexpr Table kTable{"Jobs", kFields, "Metadata for the pods of Jobs."};
+  return kTable;
+}
+
+template <>
 const Table& table_of<SurvivesConfig>() {
   static constexpr Field kFields[] = {
       field<&SurvivesConfig::bookies>("bookies",
@@ -271,6 +285,14 @@ const Table& table_of<RenderConfigSpec>() {
                                                     "assigns IDs to each namespace and by default rejects pods that request other IDs.\n"
                                                     "Ignored in operator mode.",
                                              .hardened_default = "true"}),
+      field<&RenderConfigSpec::read_only_root_filesystem>(
+          "readOnlyRootFilesystem",
+          {.doc = "Gives every container a read-only root file system and a writable `/tmp` on an emptyDir volume. This includes init "
+                  "containers, Jobs and your own containers, unless a container sets `securityContext.readOnlyRootFilesystem: false`.\n"
+                  "Ignored in operator mode.",
+           .hardened_default = "false"}),
+      field<&RenderConfigSpec::jobs>("jobs", {.doc = "Labels and annotations for the pods of all Jobs: the ZooKeeper size Job, the Jobs "
+                                                     "that plans run, the stream check and the Helm test."}),
       field<&RenderConfigSpec::network_policy>(
           "networkPolicy",
           {.doc = "Settings for the NetworkPolicies that restrict the traffic of each component. Set `enabled: true` to generate them.\n"

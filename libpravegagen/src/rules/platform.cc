@@ -40,7 +40,7 @@ void check_kubernetes_version(const RunConfig& config, Diagnostics& diagnostics)
 }
 
 // Every object has them, so they are wrong once and not with each.
-void check_common_texts(const RunConfig& config, Diagnostics& diagnostics) {
+void check_common_texts(const RunConfig& config, Mode mode, Diagnostics& diagnostics) {
   const auto check = [&](const std::optional<TextMap>& texts, const FieldPath& path, bool are_labels) {
     std::size_t bytes = 0;
     for (const auto& [key, value] : value_or_empty(texts)) {
@@ -56,6 +56,16 @@ void check_common_texts(const RunConfig& config, Diagnostics& diagnostics) {
     report(config, Severity::error, Code::illegal_label, path, "these annotations exceed the API server's total size limit of 256 KiB",
            "move long values to a ConfigMap", diagnostics);
   };
+  if (config.spec.jobs) {
+    check(config.spec.jobs->pod_labels, {"spec", "jobs", "podLabels"}, true);
+    check(config.spec.jobs->pod_annotations, {"spec", "jobs", "podAnnotations"}, false);
+    for (const std::string_view key : {"app.kubernetes.io/component", "app.kubernetes.io/instance", "app.kubernetes.io/managed-by"}) {
+      if (!value_or_empty(config.spec.jobs->pod_labels).contains(key)) continue;
+      report(config, Severity::warning, Code::ignored_value, {"spec", "jobs", "podLabels", key},
+             "this label is ignored, because pravegagen identifies its Jobs by it", "remove this label", diagnostics);
+    }
+  }
+  if (mode == Mode::operators) return;
   if (config.spec.common_labels) check(config.spec.common_labels, {"spec", "commonLabels"}, true);
   if (config.spec.common_annotations) check(config.spec.common_annotations, {"spec", "commonAnnotations"}, false);
   if (config.spec.monitoring) check(config.spec.monitoring->labels, {"spec", "monitoring", "labels"}, true);
@@ -311,10 +321,11 @@ void check_unused_settings(const RunConfig& config, Diagnostics& diagnostics) {
 }  // namespace
 
 void check_ignored_platform(const RunConfig& config, Diagnostics& diagnostics) {
-  constexpr std::array<std::string_view, 11> kIgnored = {
-      "autoscaling", "certManager", "commonAnnotations", "commonLabels",    "fixedUsers",     "for",
-      "images",      "monitoring",  "networkPolicy",     "ownerReferences", "priorityClasses"};
+  constexpr std::array<std::string_view, 12> kIgnored = {
+      "autoscaling", "certManager", "commonAnnotations", "commonLabels",    "fixedUsers",      "for",
+      "images",      "monitoring",  "networkPolicy",     "ownerReferences", "priorityClasses", "readOnlyRootFilesystem"};
   check_unused_in_both_modes(config, diagnostics);
+  check_common_texts(config, Mode::operators, diagnostics);
   RenderConfigSpec spec = config.spec;
   for (const Field& row : table_of<RenderConfigSpec>().fields) {
     if (std::find(kIgnored.begin(), kIgnored.end(), row.name) == kIgnored.end() || !row.is_set(row.member(&spec))) continue;
@@ -325,7 +336,7 @@ void check_ignored_platform(const RunConfig& config, Diagnostics& diagnostics) {
 
 void check_platform(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
   check_kubernetes_version(config, diagnostics);
-  check_common_texts(config, diagnostics);
+  check_common_texts(config, Mode::hardened, diagnostics);
   check_autoscaling(program, config, diagnostics);
   check_load_balancers(program, config, diagnostics);
   check_storage_modes(program, config, diagnostics);
