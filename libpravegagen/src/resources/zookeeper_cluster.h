@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "resources/extensions.h"
 #include "resources/probes.h"
@@ -18,6 +19,7 @@ struct ZookeeperImage {
   std::optional<std::string> tag;
   std::optional<std::string> pull_policy;
   std::optional<std::string> distribution;
+  std::optional<std::string> version;
 };
 
 struct ZookeeperPodPolicy {
@@ -69,16 +71,30 @@ struct ZookeeperConfig {
   std::optional<std::int64_t> auto_purge_purge_interval;
   std::optional<bool> quorum_listen_on_all_ips;
   std::optional<TextMap> additional_config;
+  std::optional<TextList> four_letter_words;
 };
 
 struct ZookeeperPersistence {
   std::optional<std::string> reclaim_policy;
   std::optional<Value> spec;  // PersistentVolumeClaimSpec
   std::optional<TextMap> annotations;
+  std::optional<Value> data_log_volume_claim_template;  // PersistentVolumeClaimSpec
 };
 
 struct ZookeeperEphemeral {
   std::optional<Value> empty_dir_volume_source;  // "emptydirvolumesource": EmptyDirVolumeSource
+};
+
+struct IpBlock {
+  std::optional<std::string> cidr;
+  std::optional<TextList> except;
+};
+
+// The type of the same name in networking.k8s.io/v1.
+struct NetworkPolicyPeer {
+  std::optional<Value> pod_selector;        // LabelSelector
+  std::optional<Value> namespace_selector;  // LabelSelector
+  std::optional<IpBlock> ip_block;
 };
 
 struct ZookeeperClusterSpec {
@@ -105,6 +121,7 @@ struct ZookeeperClusterSpec {
   std::optional<std::int32_t> max_unavailable_replicas;
   std::optional<ZookeeperTls> tls;
   std::optional<std::string> external_access;
+  std::optional<std::vector<NetworkPolicyPeer>> network_policy_peers;
   std::optional<Value> pod_template;  // partial PodTemplateSpec
 };
 
@@ -124,6 +141,10 @@ template <>
 const Table& table_of<ZookeeperPersistence>();
 template <>
 const Table& table_of<ZookeeperEphemeral>();
+template <>
+const Table& table_of<IpBlock>();
+template <>
+const Table& table_of<NetworkPolicyPeer>();
 template <>
 const Table& table_of<ZookeeperClusterSpec>();
 

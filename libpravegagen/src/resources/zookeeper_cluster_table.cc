@@ -35,6 +35,13 @@ const Table& table_of<ZookeeperImage>() {
                            .default_note = "inferred from the repository and the tag",
                            .choices = "pravega|official",
                            .extension = true}),
+      field<&ZookeeperImage::version>(
+          "version",
+          {.doc = "Version of the ZooKeeper server in the image, such as `3.9.6`. Set it if the tag does not start with that "
+                  "version. pravegagen uses it to check settings and downgrades, and to configure logging and certificate renewal.",
+           .default_note = "inferred from the tag",
+           .format = Format::version,
+           .extension = true}),
   };
   static constexpr NameHint kHints[] = {{"imageSpec", "move repository, tag and pullPolicy directly under image"}};
   static constexpr Table kTable{"ContainerImage", kFields, "Container image of the ZooKeeper servers.", kHints};
@@ -199,6 +206,16 @@ const Table& table_of<ZookeeperPersistence>() {
                    .omit_zero = true}),
       field<&ZookeeperPersistence::annotations>(
           "annotations", {.doc = "Annotations for the ZooKeeper PersistentVolumeClaims.", .omit_zero = true, .immutable = true}),
+      field<&ZookeeperPersistence::data_log_volume_claim_template>(
+          "dataLogVolumeClaimTemplate",
+          {.doc =
+               "PersistentVolumeClaim spec for a second volume that stores each server's transaction log, so that snapshots do not delay "
+               "writes. Omitted fields default to ReadWriteOnce and 10Gi. The volume is mounted at `dataLogDir`, by default `/datalog`. "
+               "Adding or removing it on a running ensemble requires moving the log files.",
+           .kubernetes = "PersistentVolumeClaimSpec",
+           .default_note = "the transaction log is stored on the data volume",
+           .extension = true,
+           .alias = "dataLogDir|datalog"}),
   };
   static constexpr NameHint kHints[] = {
       {"resources", "did you mean spec.persistence.spec.resources?"},
@@ -224,6 +241,32 @@ const Table& table_of<ZookeeperEphemeral>() {
                                    .alias = "emptyDir|emptyDirVolumeSource"}),
   };
   static constexpr Table kTable{"Ephemeral", kFields, "emptyDir storage of the ZooKeeper servers, for tests only."};
+  return kTable;
+}
+
+template <>
+const Table& table_of<IpBlock>() {
+  static constexpr Field kFields[] = {
+      field<&IpBlock::cidr>("cidr", {.doc = "Range of IP addresses in CIDR notation, such as `10.0.0.0/16`.", .required = true}),
+      field<&IpBlock::except>("except", {.doc = "Smaller ranges inside `cidr` that are excluded, in CIDR notation."}),
+  };
+  static constexpr Table kTable{"IPBlock", kFields, "Range of client IP addresses."};
+  return kTable;
+}
+
+template <>
+const Table& table_of<NetworkPolicyPeer>() {
+  using Peer = NetworkPolicyPeer;
+  static constexpr Field kFields[] = {
+      field<&Peer::pod_selector>("podSelector", {.doc = "Selects client pods by label; `{}` selects all pods. The pods must be in the "
+                                                        "ZookeeperCluster's namespace, unless you also set `namespaceSelector`.",
+                                                 .kubernetes = "LabelSelector"}),
+      field<&Peer::namespace_selector>(
+          "namespaceSelector",
+          {.doc = "Selects the namespaces of the client pods by label; `{}` selects all namespaces.", .kubernetes = "LabelSelector"}),
+      field<&Peer::ip_block>("ipBlock", {.doc = "Selects clients by IP address. You cannot combine it with a selector in the same item."}),
+  };
+  static constexpr Table kTable{"NetworkPolicyPeer", kFields, "Clients that a NetworkPolicy allows."};
   return kTable;
 }
 
@@ -347,6 +390,13 @@ const Table& table_of<ZookeeperClusterSpec>() {
                                             "value is the Service type. If this field is unset, these Services are not created.",
                                      .choices = "NodePort|LoadBalancer",
                                      .extension = true}),
+      field<&Spec::network_policy_peers>(
+          "networkPolicyPeers",
+          {.doc = "Clients that the NetworkPolicy allows on the client port, written like the `from` list of an ingress rule. The bookies "
+                  "and Pravega servers in the same input are always allowed. Requires RenderConfig `networkPolicy.enabled`.",
+           .default_note = "no other clients; or all clients, if the client port is exposed outside the Kubernetes cluster",
+           .extension = true,
+           .alias = "networkPolicy|clients"}),
       field<&Spec::pod_template>("podTemplate",
                                  {.doc = "Overrides for the ZooKeeper pod template, applied as a strategic merge patch; these values take "
                                          "precedence. Use it for sidecars, `nodeSelector`, `priorityClassName` and extra volumes. The main "

@@ -152,6 +152,12 @@ const Table& table_of<ZookeeperConfig>() {
           "additionalConfig", {.doc = "Additional `zoo.cfg` settings. They cannot override the other `config` fields, or fixed settings "
                                       "such as `dataDir` and `skipACL`. Values are strings, so quote numbers and booleans.",
                                .omit_zero = true}),
+      field<&Config::four_letter_words>(
+          "fourLetterWords",
+          {.doc = "Additional four-letter commands for `4lw.commands.whitelist`, such as `wchs` and `isro`; `*` allows all "
+                  "commands. `cons`, `envi`, `conf`, `crst`, `srvr`, `stat`, `mntr` and `ruok` are always allowed.",
+           .extension = true,
+           .alias = "4lw.commands.whitelist|fourlwCommandsWhitelist"}),
   };
   static constexpr Table kTable{"ZookeeperConfig", kFields, "ZooKeeper server settings, written to `zoo.cfg`.", kConfigHints};
   return kTable;

@@ -24,4 +24,19 @@ bool is_official_zookeeper(const ZookeeperClusterSpec& spec) {
   return is_official_zookeeper(value_or_empty(image.repository), value_or_empty(image.tag));
 }
 
+std::string_view zookeeper_version(std::string_view stated, std::string_view tag) {
+  if (stated.empty() && tag.substr(0, tag.find('@')) == "0.2.15") return "3.7.1";
+  std::string_view text = stated.empty() ? tag : stated;
+  text = text.substr(0, text.find_first_not_of("0123456789."));
+  return text.starts_with("3.") && normalize_version(std::string(text) + ".0") ? text : std::string_view();
+}
+
+std::string_view zookeeper_version(const ZookeeperImage& image) {
+  return zookeeper_version(value_or_empty(image.version), value_or_empty(image.tag));
+}
+
+bool is_zookeeper_below(std::string_view version, std::string_view threshold) {
+  return is_version_below(std::string(version) + ".0", threshold);
+}
+
 }  // namespace pvg

@@ -18,4 +18,14 @@ inline constexpr std::string_view kMaintainedZookeeper = "3.9.6";
 [[nodiscard]] bool is_official_zookeeper(std::string_view repository, std::string_view tag);
 [[nodiscard]] bool is_official_zookeeper(const ZookeeperClusterSpec& spec);
 
+// Records `spec.image.version` on the StatefulSet, for the checks that read rendered or live objects.
+inline constexpr std::string_view kZookeeperVersionAnnotation = "pravegagen.io/zookeeper-version";
+
+// Returns the server's version, such as "3.9.6" or "3.9": the stated one, or else the one that the tag shows. Empty if it is unknown.
+[[nodiscard]] std::string_view zookeeper_version(std::string_view stated, std::string_view tag);
+[[nodiscard]] std::string_view zookeeper_version(const ZookeeperImage& image);
+
+// Whether the version is known to be older than the threshold. "3.8" is treated as 3.8.0.
+[[nodiscard]] bool is_zookeeper_below(std::string_view version, std::string_view threshold);
+
 }  // namespace pvg

@@ -83,6 +83,8 @@ TEST(Tables, EveryMemberHasARow) {
   expect_row_for_every_member<ZookeeperConfig>();
   expect_row_for_every_member<ZookeeperPersistence>();
   expect_row_for_every_member<ZookeeperEphemeral>();
+  expect_row_for_every_member<IpBlock>();
+  expect_row_for_every_member<NetworkPolicyPeer>();
   expect_row_for_every_member<ZookeeperClusterSpec>();
 }
 
