@@ -61,7 +61,7 @@ void check_common_texts(const RunConfig& config, Mode mode, Diagnostics& diagnos
     check(config.spec.jobs->pod_annotations, {"spec", "jobs", "podAnnotations"}, false);
     for (const std::string_view key : {"app.kubernetes.io/component", "app.kubernetes.io/instance", "app.kubernetes.io/managed-by"}) {
       if (!value_or_empty(config.spec.jobs->pod_labels).contains(key)) continue;
-      report(config, Severity::warning, Code::ignored_value, {"spec", "jobs", "podLabels", key},
+      report(config, Severity::warning, Code::ignored_value, FieldPath{"spec", "jobs", "podLabels"} / key,
              "this label is ignored, because pravegagen identifies its Jobs by it", "remove this label", diagnostics);
     }
   }
