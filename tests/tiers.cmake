@@ -89,9 +89,8 @@ tier_test(e2e guard SECONDS 100 NEEDS ${plane_needs} integrations LOCKS servers-
 tier_test(e2e api-server SECONDS 120 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${control_plane} --only batch definitions)
 tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
-tier_test(e2e emulated-kubelet COMMAND ${python} tests/e2e/real-pravega/test_suite.py)
+tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
-set(real_pravega ${python} tests/e2e/real-pravega/run.py --pravegagen ${tool})
 tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
@@ -99,8 +98,6 @@ tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)
 tier_test(extended example-controller NEEDS ${plane_needs} library LOCKS servers-3
   COMMAND ${python} tests/e2e/control-plane/beside.py go -C bindings/go/examples/controller test -count=1 ./...)
-tier_test(extended real-pravega ALONE NEEDS root servers extended COMMAND ${real_pravega} --all)
-tier_test(extended real-pravega-faults ALONE NEEDS root servers extended COMMAND ${real_pravega} --prove)
 tier_test(extended fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
 tier_test(extended toolchains NEEDS micromamba python COMMAND tests/api/toolchains.sh)
 tier_test(extended debian-packages NEEDS root extended COMMAND sh -c
