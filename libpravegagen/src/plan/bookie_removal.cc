@@ -12,6 +12,8 @@ namespace pvg {
 
 namespace {
 
+constexpr std::string_view kDecommissioned = "pravegagen.io/decommissioned";
+
 // Whether the live Job belongs to an earlier bookie with the same ordinal.
 bool is_of_earlier_bookie(const ComparedObject& job, const ServerPod& pod, const LiveState& live) {
   const ComparedObject* old = live.find(job);
@@ -71,6 +73,15 @@ std::optional<ComparedObject> decommission_job(const ComparedObject& set, std::i
   return stopped_bookie_job({set, ordinal});
 }
 
+// The journal PVC is deleted before the mark is set. If it exists, the mark belongs to an earlier bookie.
+bool is_marked_decommissioned(const ComparedObject& set, std::int64_t ordinal, const LiveState& live) {
+  const ServerPod pod{set, ordinal};
+  const std::vector<std::string> claims = pod.claims();
+  const ComparedObject* last = claims.empty() ? nullptr : pod.live_claim(live, claims.back());
+  return last != nullptr && !at(last->tree, {"metadata", "annotations", kDecommissioned}).is_null() &&
+         (claims.size() == 1 || pod.live_claim(live, claims.front()) == nullptr);
+}
+
 void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Stage& stage) {
   if (!is_bookies(set)) return;
   kubectl::run_job(recovery_delay_job(set, seconds), "stores the new lostBookieRecoveryDelay in ZooKeeper", std::chrono::minutes(30),
@@ -108,15 +119,20 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
     const ServerPod pod{set, ordinal};
     const ComparedObject job = stopped_bookie_job(pod);
     const std::vector<std::string> claims = pod.claims();
-    if (ordinal < removal.pods || !live.is_complete(job) || is_of_earlier_bookie(job, pod, live)) {
+    if (ordinal < removal.pods ||
+        (!is_marked_decommissioned(set, ordinal, live) && (!live.is_complete(job) || is_of_earlier_bookie(job, pod, live)))) {
       stages.stages.push_back(removal_stage(removal, pod, job, live));
       // --from can skip that stage, and the auditor does not mark ledgers as under-replicated during lostBookieRecoveryDelay.
       if (!claims.empty()) last.actions.insert(last.actions.begin(), kubectl::was_complete(job, claims.front()));
     }
-    // A resumed plan finds this bookie by its PVCs, so the Job is deleted while one of them still exists.
+    // A resumed plan finds this bookie by its PVCs, so the Job is deleted while one of them still exists. That PVC then records the result.
     std::vector<Action> deletions;
     for (const std::string& claim : claims) deletions.push_back(kubectl::remove_claim(set.namespace_, claim));
     deletions.insert(deletions.end() - (claims.empty() ? 0 : 1), kubectl::remove(job));
+    if (!claims.empty()) {
+      const ComparedObject claim{"v1", "PersistentVolumeClaim", set.namespace_, claims.back(), nullptr, {}};
+      deletions.insert(deletions.end() - 2, guard::mark("Record that " + pod.name() + " is decommissioned", claim, kDecommissioned));
+    }
     last.actions.insert(last.actions.end(), deletions.begin(), deletions.end());
   }
   if (removal.settled) last.actions.push_back(*removal.settled);

@@ -35,4 +35,7 @@ void forget_copies(const ComparedObject& set, std::vector<Action>& actions);
 // Adds one stage for each bookie, highest ordinal first, and then one stage that deletes the PVCs.
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages);
 
+// Returns whether a plan has recorded on the last PVC of a bookie that the bookie is decommissioned.
+[[nodiscard]] bool is_marked_decommissioned(const ComparedObject& set, std::int64_t ordinal, const LiveState& live);
+
 }  // namespace pvg

@@ -39,14 +39,17 @@ void scale_down(const ComparedObject& set, std::int64_t replicas, std::vector<Ac
   actions.push_back(merge_patch_action("Scale " + title + " to " + count + (replicas == 1 ? " pod" : " pods"), set, patch));
 }
 
-Action permit_deletion(const ComparedObject& set) {
-  Action action = merge_patch_action("Annotate " + kubectl::title_of(set) + " to permit its deletion", set,
-                                     annotation_patch(kPermitDeletion, Value("true")));
+Action mark(std::string what, const ComparedObject& object, std::string_view annotation) {
+  Action action = merge_patch_action(std::move(what), object, annotation_patch(annotation, Value("true")));
   action.shown = action.command;
   // The result is assigned first, so that a failure of kubectl ends the script.
-  action.command = "found=$(" + kubectl::command(set.namespace_, {"get", kubectl::name_of(set), "--ignore-not-found", "-o", "name"}) +
+  action.command = "found=$(" + kubectl::command(object.namespace_, {"get", kubectl::name_of(object), "--ignore-not-found", "-o", "name"}) +
                    ")\n[ -z \"$found\" ] || " + action.shown;
   return action;
+}
+
+Action permit_deletion(const ComparedObject& set) {
+  return mark("Annotate " + kubectl::title_of(set) + " to permit its deletion", set, kPermitDeletion);
 }
 
 }  // namespace pvg::guard

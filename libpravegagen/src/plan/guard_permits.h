@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "compare/object_difference.h"
@@ -18,6 +20,9 @@ void scale_down(const ComparedObject& set, std::int64_t replicas, std::vector<Ac
 [[nodiscard]] constexpr bool protects_ensemble(std::int64_t current, std::int64_t desired) {
   return desired < current && (desired < 3 || desired * 2 <= current);
 }
+
+// Sets an annotation to "true". The action does nothing if the object is already deleted.
+[[nodiscard]] Action mark(std::string what, const ComparedObject& object, std::string_view annotation);
 
 // Permits the deletion of a StatefulSet with its pods. The action does nothing if the StatefulSet is already deleted.
 [[nodiscard]] Action permit_deletion(const ComparedObject& set);

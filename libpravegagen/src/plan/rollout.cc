@@ -294,7 +294,7 @@ class RolloutPlanner {
   [[nodiscard]] bool has_begun_to_leave(const ComparedObject& set, std::int64_t from, std::int64_t to) const {
     for (std::int64_t i = from; i < to; ++i) {
       const std::optional<ComparedObject> job = decommission_job(set, i);
-      if (job && state_.live.find(*job) != nullptr) return true;
+      if ((job && state_.live.find(*job) != nullptr) || is_marked_decommissioned(set, i, state_.live)) return true;
     }
     return false;
   }
