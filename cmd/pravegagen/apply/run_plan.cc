@@ -12,10 +12,8 @@
 #include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/print_result.h"
-#include "compare/live_objects.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
-#include "plan/live_query.h"
 #include "plan/stages.h"
 #include "text/printable.h"
 #include "text/trim.h"
@@ -73,26 +71,21 @@ bool confirm_plan(const Value& plan, const Arguments& arguments) {
   return true;
 }
 
-std::string namespaces_text(const std::vector<pvg::ComparedObject>& rendered, const Session& session) {
+std::string namespaces_text(const std::vector<Value>& reads, const Session& session) {
   std::vector<std::string> names;
-  for (const pvg::LiveQuery& query : pvg::live_queries(rendered)) {
-    std::string name = query.namespace_.empty() ? session.default_namespace() : query.namespace_;
+  for (const Value& read : reads) {
+    std::string name = read.find("namespace") == nullptr ? session.default_namespace() : std::string(read.text_at("namespace"));
     if (name.empty()) name = "of this pod";
-    if (query.lists && std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+    if (read.find("name") == nullptr && std::ranges::count(names, name) == 0) names.push_back(std::move(name));
   }
   return (names.size() == 1 ? "namespace " : "namespaces ") + pvg::join(names, ", ");
 }
 
-void reject_operator_cluster(const std::vector<pvg::ComparedObject>& rendered, const Inputs& live) {
-  std::vector<pvg::Document> documents;
-  for (const std::string& text : live.texts) {
-    if (!pvg::trim(text).empty()) documents.push_back({0, 0, parse_json(text), {}});
-  }
-  pvg::Diagnostics reported_by_plan;
-  const std::string owner = operator_owner(rendered, live_objects(documents, reported_by_plan));
-  if (owner.empty()) return;
-  throw Stopped(kDifferences, "nothing was changed: an operator manages this cluster through " + pvg::printable(owner) +
-                                  " and would undo the changes; to take over the cluster, see 'pravegagen adopt --help'");
+void reject_operator_cluster(std::string_view origin) {
+  if (origin != "upstream" && origin != "operator") return;
+  throw Stopped(kDifferences, pvg::concat({"nothing was changed: an operator manages this cluster and would undo the changes; ",
+                                           origin == "upstream" ? "to take over the cluster, see 'pravegagen adopt --help'"
+                                                                : "edit the custom resources in the cluster instead"}));
 }
 
 void run_stage(Session& session, const Value& stage) {
@@ -126,29 +119,33 @@ int run_stages(Session& session, const Value::List& stages) {
   return kSuccess;
 }
 
-int plan_and_run_inputs(const Arguments& arguments, const Planner& planner, Session& session, const Inputs& inputs,
+int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Session& session, const Inputs& inputs,
                         pravegagen::Options options) {
-  const pravegagen::Result result = pravegagen::render(inputs.list, options);
+  const pravegagen::Result result = pravegagen::next({}, inputs.list, options);
   if (!result.ok()) return print_result(result, arguments);
-  const std::vector<pvg::ComparedObject> rendered = object_names(result);
+  const std::vector<Value> reads = requested_reads(result);
   const std::string cluster = session.open();
-  print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(rendered, session)) + "\n");
+  print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(reads, session)) + "\n");
   const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     return session.run_once(namespace_, std::move(words), is_quiet, output);
   };
   options.format = pravegagen::Format::json;
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
-  for (std::optional<std::string> confirmed;;) {
+  for (std::optional<Value> confirmed;;) {
     Inputs live;
-    if (const Failure failure = read_live_objects(rendered, options, get, live)) return io_failure(*failure);
-    reject_operator_cluster(rendered, live);
-    const pravegagen::Result planned = planner(live.list, inputs.list, options);
-    if (!planned.ok() || planned.finding_count() > 0) {
+    if (const Failure failure = answer_reads(reads, options, get, live)) return io_failure(*failure);
+    pravegagen::Result planned = pravegagen::next(live.list, inputs.list, options);
+    if (!planned.ok()) return print_result(planned, arguments);
+    const Value step = parse_json(std::string(planned.output()));
+    reject_operator_cluster(step.text_at("origin"));
+    if (teardown) planned = teardown(inputs.list, options);
+    if (!planned.ok()) return print_result(planned, arguments);
+    const Value plan = teardown ? parse_json(std::string(planned.output())) : at(step, "plan");
+    if (!at(plan, "blockers").empty()) {
       options.format = pravegagen::Format::text;
-      return print_result(planner(live.list, inputs.list, options), arguments);
+      return print_result(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options), arguments);
     }
-    const Value plan = parse_json(std::string(planned.output()));
-    if (confirmed == planned.output()) return run_stages(session, items(at(plan, "stages")));
+    if (confirmed == plan) return run_stages(session, items(at(plan, "stages")));
     if (confirmed) {
       print_note("the cluster has changed in the meantime; this is the new plan");
     } else {
@@ -156,7 +153,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Planner& planner, Sess
     }
     if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan), "<stdout>")) return io_failure(*failure);
     if (!confirm_plan(plan, arguments)) return run_stages(session, items(at(plan, "stages")));
-    confirmed = planned.output();
+    confirmed = plan;
     session.restart_timeout();
   }
 }
@@ -171,7 +168,7 @@ std::vector<OptionRow> execution_options() {
            "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}};
 }
 
-int plan_and_run(const Arguments& arguments, const Planner& planner) {
+int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);
   pravegagen::Options options = compile_options(arguments);
@@ -179,7 +176,7 @@ int plan_and_run(const Arguments& arguments, const Planner& planner) {
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   try {
-    return plan_and_run_inputs(arguments, planner, session, inputs, std::move(options));
+    return plan_and_run_inputs(arguments, teardown, session, inputs, std::move(options));
   } catch (const Stopped& stop) {
     print_note(stop.what());
     return stop.code();

@@ -12,10 +12,9 @@ namespace cli {
 // Returns --yes, --context, --kubeconfig and --timeout.
 [[nodiscard]] std::vector<OptionRow> execution_options();
 
-using Planner = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& live, const std::vector<pravegagen::Input>& inputs,
-                                                 const pravegagen::Options& options)>;
+using Teardown = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& inputs, const pravegagen::Options& options)>;
 
-// Returns the exit code. Throws UsageError.
-[[nodiscard]] int plan_and_run(const Arguments& arguments, const Planner& planner);
+// Runs the teardown, or without one the plan that updates the cluster. Returns the exit code. Throws UsageError.
+[[nodiscard]] int plan_and_run(const Arguments& arguments, const Teardown& teardown = {});
 
 }  // namespace cli

@@ -31,13 +31,6 @@ Target Target::pod(std::int64_t ordinal) const {
                        {{"apiVersion", "v1"}, {"kind", "Pod"}, {"namespace", namespace_}, {"name", name + "-" + std::to_string(ordinal)}})};
 }
 
-std::int64_t integer_at(const pvg::Value& value, std::initializer_list<std::string_view> keys) {
-  const pvg::Value& number = at(value, keys);
-  return number.kind() == pvg::Kind::integer ? number.integer() : 0;
-}
-
-bool is_being_deleted(const pvg::Value& object) { return !at(object, "metadata").text_at("deletionTimestamp").empty(); }
-
 std::vector<std::string> label_arguments(const pvg::Value& labels) {
   std::vector<std::string> out;
   for (const pvg::Member& label : members(labels)) out.push_back(label.key + "=" + std::string(labels.text_at(label.key)));

@@ -6,9 +6,15 @@
 #include <string_view>
 
 #include "apply/session.h"
+#include "reconcile/conditions.h"
 #include "value/value.h"
 
 namespace cli {
+
+using pvg::reconcile::integer_at;
+using pvg::reconcile::is_being_deleted;
+using pvg::reconcile::is_pod_ready;
+using pvg::reconcile::pod_revision;
 
 struct Target {
   // Takes the "object" of an action. The UID of a pod is ignored, because an earlier stage can have restarted the pod.
@@ -31,11 +37,6 @@ struct Target {
   std::string name;
   std::string uid;
 };
-
-// Returns the integer at a path of keys, or 0.
-[[nodiscard]] std::int64_t integer_at(const pvg::Value& value, std::initializer_list<std::string_view> keys);
-
-[[nodiscard]] bool is_being_deleted(const pvg::Value& object);
 
 // Returns the labels as "key=value".
 [[nodiscard]] std::vector<std::string> label_arguments(const pvg::Value& labels);

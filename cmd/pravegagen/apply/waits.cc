@@ -13,6 +13,9 @@ namespace cli {
 namespace {
 
 using pvg::Value;
+using pvg::reconcile::condition_of;
+using pvg::reconcile::is_condition_true;
+using pvg::reconcile::observation_state;
 
 // Without --timeout, a wait for pods fails after this long without progress.
 constexpr std::chrono::minutes kStallLimit(30);
@@ -42,16 +45,6 @@ void poll_until_done(Session& session, const Wait& wait) {
   }
 }
 
-const Value& condition_of(const Value& object, std::string_view type) {
-  static const Value kNoCondition;
-  for (const Value& condition : items(at(object, {"status", "conditions"}))) {
-    if (condition.text_at("type") == type) return condition;
-  }
-  return kNoCondition;
-}
-
-bool is_condition_true(const Value& object, std::string_view type) { return condition_of(object, type).text_at("status") == "True"; }
-
 // Returns a reason such as "ImagePullBackOff", or an empty string if the pod is ready or its containers are running.
 std::string pod_problem(const Value& pod) {
   const Value& scheduled = condition_of(pod, "PodScheduled");
@@ -76,62 +69,21 @@ std::string first_pod_problem(const Target& owner, const Value& object) {
   return {};
 }
 
-std::string pod_count_text(std::int64_t count, std::int64_t total, std::string_view state) {
-  return pvg::concat({"Pods ", state, ": ", std::to_string(count), " of ", std::to_string(total)});
-}
-
-std::string observation_state(const Value& workload) {
-  const bool is_observed = integer_at(workload, {"status", "observedGeneration"}) >= integer_at(workload, {"metadata", "generation"});
-  return is_observed ? "" : "Kubernetes has not started to roll out the change";
-}
-
-// This is the condition of `kubectl rollout status`, except that a StatefulSet's pods must also have been ready for minReadySeconds.
-std::string rollout_state(const Value& workload) {
-  if (std::string state = observation_state(workload); !state.empty()) return state;
-  const std::int64_t desired = integer_at(workload, {"spec", "replicas"});
-  const std::int64_t updated = integer_at(workload, {"status", "updatedReplicas"});
-  const std::int64_t available = integer_at(workload, {"status", "availableReplicas"});
-  const std::int64_t partition = integer_at(workload, {"spec", "updateStrategy", "rollingUpdate", "partition"});
-  if (updated < desired - partition) return pod_count_text(updated, desired, "up-to-date");
-  if (workload.text_at("kind") == "Deployment" && integer_at(workload, {"status", "replicas"}) > updated)
-    return "Old pods are still running";
-  return available < desired ? pod_count_text(available, desired, "ready") : std::string();
-}
-
-std::string missing_pod_state(const Target& set, const Value& object, std::int64_t replicas, bool requires_all) {
-  const char* missing_pods = std::getenv("MISSING_PODS");
-  if (missing_pods != nullptr && std::string_view(missing_pods) == "accepted") return {};
-  if (replicas == 0 || (!requires_all && integer_at(object, {"status", "readyReplicas"}) == 0)) return {};
-  const std::string_view latest = at(object, "status").text_at("updateRevision");
-  const bool is_rolling = !requires_all && latest != at(object, "status").text_at("currentRevision");
-  Session::Words names;
-  for (std::int64_t i = 0; i < replicas; ++i) names.push_back(set.pod(i).argument());
-  const std::vector<Value> pods = set.session.get(set.namespace_, std::move(names));
-  for (std::int64_t i = 0; i < replicas; ++i) {
-    const std::string name = set.pod(i).name;
-    const auto counts = [&](const Value& pod) {
-      return at(pod, "metadata").text_at("name") == name && (is_pod_ready(pod) || (is_rolling && pod_revision(pod) == latest));
-    };
-    if (std::ranges::none_of(pods, counts)) {
-      return "Pod " + name + " is not ready. If this change is the fix, run again with the environment variable MISSING_PODS=accepted";
-    }
+std::string condition_state(const Target& target, const Value& object, const Value& action) {
+  if (action.find("failed") != nullptr && is_condition_true(object, action.text_at("failed"))) {
+    target.session.display().print_output(target.session.attempt(target.namespace_, {"logs", target.argument(), "--tail=20"}).output);
+    throw Stopped(kBlocked, target.title() + " failed");
   }
-  return {};
-}
-
-// A condition that refers to an earlier generation does not describe the latest change.
-std::string ready_condition_state(const Target& target, const Value& object) {
-  const Value& ready = condition_of(object, "Ready");
-  const std::int64_t generation = integer_at(ready, {"observedGeneration"});
-  const bool is_current = generation == 0 || generation >= integer_at(object, {"metadata", "generation"});
-  return is_current && ready.text_at("status") == "True" ? std::string() : target.title() + " is not ready";
-}
-
-std::string job_state(const Target& job, const Value& object) {
-  if (is_condition_true(object, "Complete")) return {};
-  if (!is_condition_true(object, "Failed")) return "The Job has not finished";
-  job.session.display().print_output(job.session.attempt(job.namespace_, {"logs", job.argument(), "--tail=20"}).output);
-  throw Stopped(kBlocked, job.title() + " failed");
+  const bool awaits_pods = action.text_at("until") == "noneMissing";
+  const char* missing_pods = std::getenv("MISSING_PODS");
+  if (awaits_pods && missing_pods != nullptr && std::string_view(missing_pods) == "accepted") return {};
+  const std::string state = pvg::reconcile::unmet_condition(action, object, [&] {
+    Session::Words names;
+    for (std::int64_t i = 0; i < integer_at(action, {"replicas"}); ++i) names.push_back(target.pod(i).argument());
+    return target.session.get(target.namespace_, std::move(names));
+  });
+  if (!awaits_pods || state.empty()) return state;
+  return state + ". If this change is the fix, run again with the environment variable MISSING_PODS=accepted";
 }
 
 }  // namespace
@@ -146,18 +98,10 @@ void wait_for_condition(const Target& target, const Value& action) {
     wait_until_pod_is_ready(target);
     return;
   }
-  const std::int64_t replicas = integer_at(action, {"replicas"});
   Value object;
-  const auto state = [&]() -> std::string {
+  const auto state = [&] {
     object = target.get();
-    if (until == "Complete") return job_state(target, object);
-    if (until == "rolledOut") return rollout_state(object);
-    if (until == "noneMissing") return missing_pod_state(target, object, replicas, at(action, "strict") == Value(true));
-    if (until == "Ready") return ready_condition_state(target, object);
-    const std::string_view counted = until == "readyReplicas" ? "ready" : until == "updatedReplicas" ? "up-to-date" : "running";
-    if (counted == "running" && until != "replicas") throw std::logic_error("unknown wait condition " + std::string(until));
-    const std::int64_t count = integer_at(object, {"status", until});
-    return count == replicas ? observation_state(object) : pod_count_text(count, replicas, counted);
+    return condition_state(target, object, action);
   };
   // A Job that re-replicates ledgers can run for many hours.
   poll_until_done(target.session, {state, [&] { return first_pod_problem(target, object); }, until != "Complete"});
@@ -191,9 +135,5 @@ std::string latest_revision(const Target& set) {
   poll_until_done(set.session, {state});
   return std::string(at(object, "status").text_at("updateRevision"));
 }
-
-bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }
-
-std::string_view pod_revision(const Value& pod) { return at(pod, {"metadata", "labels"}).text_at("controller-revision-hash"); }
 
 }  // namespace cli

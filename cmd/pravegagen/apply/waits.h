@@ -18,7 +18,4 @@ void wait_until_pod_is_ready(const Target& pod);
 // Waits until the StatefulSet controller has seen the latest change, and returns the name of the latest revision.
 [[nodiscard]] std::string latest_revision(const Target& set);
 
-[[nodiscard]] bool is_pod_ready(const pvg::Value& pod);
-[[nodiscard]] std::string_view pod_revision(const pvg::Value& pod);
-
 }  // namespace cli

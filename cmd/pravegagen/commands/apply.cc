@@ -6,11 +6,7 @@ namespace cli {
 
 namespace {
 
-int run_apply(const Arguments& arguments) {
-  return plan_and_run(arguments, [](const auto& live, const auto& inputs, const pravegagen::Options& options) {
-    return pravegagen::plan(live, pravegagen::State::live, inputs, options);
-  });
-}
+int run_apply(const Arguments& arguments) { return plan_and_run(arguments); }
 
 }  // namespace
 

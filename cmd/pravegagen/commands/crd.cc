@@ -18,10 +18,10 @@ int run_crd(const Arguments& arguments) {
 Command crd_command() {
   return {
       "crd",
-      "[PravegaCluster|BookkeeperCluster|ZookeeperCluster]",
+      "[PravegaCluster|BookkeeperCluster|ZookeeperCluster|RenderConfig]",
       "Print the CustomResourceDefinitions (CRDs)",
       "Print the CustomResourceDefinitions (CRDs) for all three kinds, or for one kind. The short names pk, bk and zk are also "
-      "accepted.\n\n"
+      "accepted. Only the operator needs the CRD of RenderConfig, which is printed on request.\n\n"
       "The CRDs include a schema and CEL validation rules based on hardened mode. With these rules, the API server rejects many invalid "
       "values and some unsafe updates, such as changing the type of long-term storage. 'pravegagen validate' finds more problems, "
       "including those that involve several resources. The CRDs require Kubernetes 1.28 or later.\n",

@@ -12,7 +12,7 @@ int run_teardown(const Arguments& arguments) {
   const bool delete_data = arguments.has("delete-data");
   if (arguments.has("apply")) {
     if (arguments.has("output")) throw UsageError("--apply cannot be used with --output");
-    return plan_and_run(arguments, [delete_data](const auto& /*live*/, const auto& inputs, const pravegagen::Options& given) {
+    return plan_and_run(arguments, [delete_data](const auto& inputs, const pravegagen::Options& given) {
       return pravegagen::teardown(inputs, delete_data, given);
     });
   }

@@ -1,5 +1,7 @@
 #include "io/old_state.h"
 
+#include <algorithm>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -7,21 +9,57 @@
 #include "cli/options.h"
 #include "io/kubectl.h"
 #include "plan/live_query.h"
+#include "text/trim.h"
+#include "value/reader.h"
 
 namespace cli {
 
 namespace {
 
-Failure ask_kubectl(const Inputs& resources, pravegagen::Options options, Inputs& live) {
-  options.format = pravegagen::Format::yaml;
-  // Invalid input renders no objects, so kubectl is not run.
+Failure ask_kubectl(const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
   const auto get = [](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
     KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
     if (is_quiet) call.take_errors = [](std::string_view /*ignored*/) {};
     return run_kubectl(std::move(call));
   };
-  return read_live_objects(object_names(pravegagen::render(resources.list, options)), options, get, live);
+  // Invalid input has no reads, so kubectl is not run.
+  Failure failure = answer_reads(requested_reads(pravegagen::next({}, resources.list, options)), options, get, live);
+  for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
+  return failure;
+}
+
+// Reads with the same key are combined into one call of kubectl. Optional kinds are separated by API group, because kubectl fails entirely
+// if one type is unknown.
+std::string call_key(const pvg::Value& read) {
+  const std::string_view group = read.find("name") != nullptr            ? "named"
+                                 : read.find("labelSelector") != nullptr ? read.text_at("apiVersion")
+                                 : read.text_at("kind") == "Pod"         ? "pods"
+                                                                         : "lists";
+  return pvg::concat({read.text_at("namespace"), " ", group});
+}
+
+std::vector<std::string> get_arguments(std::span<const pvg::Value> reads) {
+  std::vector<std::string> types;
+  for (const pvg::Value& read : reads) {
+    const std::string_view kind = read.text_at("kind");
+    if (read.find("name") != nullptr) {
+      types.push_back(pvg::concat({kubectl_type(read.text_at("apiVersion"), kind), "/", read.text_at("name")}));
+      continue;
+    }
+    for (const std::span<const pvg::ListedKind> kinds :
+         {std::span<const pvg::ListedKind>(pvg::kListedKinds), {pvg::kOptionalKinds}, {&pvg::kPodKind, 1}}) {
+      if (const auto found = std::ranges::find(kinds, kind, &pvg::ListedKind::kind); found != kinds.end())
+        types.emplace_back(found->kubectl_name);
+    }
+  }
+  const pvg::Value& first = reads.front();
+  std::vector<std::string> words = first.find("name") != nullptr ? types : std::vector{pvg::join(types, ",")};
+  if (first.find("name") != nullptr) words.emplace_back("--ignore-not-found");
+  if (first.find("labelSelector") != nullptr) words.insert(words.end(), {"-l", std::string(first.text_at("labelSelector"))});
+  words.insert(words.begin(), "get");
+  words.insert(words.end(), {"-o", "json"});
+  return words;
 }
 
 }  // namespace
@@ -31,46 +69,32 @@ std::string kubectl_type(std::string_view api_version, std::string_view kind) {
   return slash == std::string_view::npos ? std::string(kind) : std::string(kind) + "." + std::string(api_version.substr(0, slash));
 }
 
-std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered) {
-  std::vector<pvg::ComparedObject> out;
-  for (const pravegagen::Object& object : rendered.objects()) {
-    out.push_back(
-        {std::string(object.api_version), std::string(object.kind), std::string(object.namespace_), std::string(object.name), nullptr, {}});
-  }
+std::vector<pvg::Value> requested_reads(const pravegagen::Result& step) {
+  std::vector<pvg::Document> documents;
+  pvg::Diagnostics none;
+  read_documents({"<step>", std::string(step.output())}, 0, documents, none);
+  if (documents.empty()) return {};
+  const pvg::Value::List& reads = items(at(documents.front().root, "reads"));
+  std::vector<pvg::Value> out(reads.begin(), reads.end());
   return out;
 }
 
-Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const pravegagen::Options& options, const KubectlGet& get,
-                          Inputs& live) {
-  std::string kinds;
-  for (const pvg::ListedKind& kind : pvg::kListedKinds) kinds.append(kinds.empty() ? "" : ",").append(kind.short_name);
-  const auto add = [&](const std::string& namespace_, std::vector<std::string> words, bool is_optional = false) {
-    words.insert(words.begin(), "get");
-    words.insert(words.end(), {"-o", "json"});
+Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get, Inputs& live) {
+  constexpr std::string_view kEmptyList = R"({"apiVersion": "v1", "kind": "List", "items": []})";
+  for (auto begin = reads.begin(); begin != reads.end();) {
+    const auto end = std::find_if(begin, reads.end(), [&](const pvg::Value& read) { return call_key(read) != call_key(*begin); });
+    const bool is_pods = begin->text_at("kind") == "Pod";
+    const bool is_optional = begin->find("labelSelector") != nullptr || (is_pods && options.replace.empty());
     std::string& text = live.texts.emplace_back();
-    Failure failure = get(namespace_, std::move(words), is_optional, text);
-    if (failure) text.clear();
-    if (!text.empty()) live.list.push_back({"<kubectl>", text});
-    return failure;
-  };
-  for (const pvg::LiveQuery& query : pvg::live_queries(rendered)) {
-    if (query.lists) {
-      if (Failure failure = add(query.namespace_, {kinds})) return failure;
-      // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
-      if (live.texts.back().empty()) live.list.push_back({"<kubectl>", ""});
-      const bool requires_pods = !options.replace.empty();
-      if (Failure failure = add(query.namespace_, {std::string(pvg::kPodKind.short_name)}, !requires_pods); failure && requires_pods)
-        return failure;
-      for (const std::string_view types : pvg::kOptionalTypes) {
-        static_cast<void>(add(query.namespace_, {std::string(types), "-l", std::string(pvg::kManagedSelector)}, true));
-      }
+    if (Failure failure = get(std::string(begin->text_at("namespace")), get_arguments({begin, end}), is_optional, text)) {
+      if (!is_optional) return failure;
+      text.clear();
     }
-    if (query.named.empty()) continue;
-    std::vector<std::string> names;
-    for (const pvg::ComparedObject* object : query.named)
-      names.push_back(kubectl_type(object->api_version, object->kind) + "/" + object->name);
-    names.emplace_back("--ignore-not-found");
-    if (Failure failure = add(query.namespace_, std::move(names))) return failure;
+    // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
+    if (text.empty() && (is_optional || is_pods || begin->find("name") != nullptr)) text = kEmptyList;
+    // The library merges all answers, so the first one can contain the objects of the whole call.
+    for (std::string_view answer = text; begin != end; ++begin, answer = kEmptyList)
+      live.list.push_back({std::string(begin->text_at("id")), answer});
   }
   return std::nullopt;
 }

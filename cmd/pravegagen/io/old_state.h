@@ -7,24 +7,24 @@
 #include <vector>
 
 #include "cli/command.h"
-#include "compare/object_difference.h"
 #include "io/inputs.h"
+#include "value/value.h"
 
 namespace cli {
 
 // Returns a type for kubectl, such as "Certificate.cert-manager.io". The group is needed because other groups can have the same kind.
 [[nodiscard]] std::string kubectl_type(std::string_view api_version, std::string_view kind);
 
-// Returns the rendered objects without their trees.
-[[nodiscard]] std::vector<pvg::ComparedObject> object_names(const pravegagen::Result& rendered);
+// Returns the reads that a result of pravegagen::next() requests.
+[[nodiscard]] std::vector<pvg::Value> requested_reads(const pravegagen::Result& step);
 
 // Runs kubectl with the words in a namespace, or in the default namespace if that is empty. If `is_quiet`, its errors are not shown.
 using KubectlGet =
     std::function<Failure(const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output)>;
 
-// Reads the live objects that the library needs in order to compare the cluster with the rendered objects.
-[[nodiscard]] Failure read_live_objects(const std::vector<pvg::ComparedObject>& rendered, const pravegagen::Options& options,
-                                        const KubectlGet& get, Inputs& live);
+// Performs the reads with kubectl, and adds an answer for each of them.
+[[nodiscard]] Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get,
+                                   Inputs& live);
 
 // Whether --old, --live or --from-cluster is given. Throws UsageError for several of them.
 [[nodiscard]] bool has_old_state(const Arguments& arguments);

@@ -28,6 +28,15 @@ namespace pravegagen {
   });
 }
 
+// Returns the next API requests that bring a cluster to the state of the inputs, as JSON. pvg_next() documents `live`.
+[[nodiscard]] inline Result next(const std::vector<Input> &live, const std::vector<Input> &inputs, const Options &options = {}) {
+  const std::vector<pvg_input> live_list = detail::list_of(live);
+  const std::vector<pvg_input> list = detail::list_of(inputs);
+  return detail::with_options(options, [&](const pvg_options *given, pvg_result **handle) {
+    return pvg_next(live_list.data(), live_list.size(), list.data(), list.size(), given, handle);
+  });
+}
+
 // Recommends replica counts for a number of nodes ("9") or a write rate ("600Mi/s"). Formats: text, json, yaml.
 [[nodiscard]] inline Result advise_scale(const std::vector<Input> &inputs, const std::string &target, const Options &options = {}) {
   const std::vector<pvg_input> list = detail::list_of(inputs);

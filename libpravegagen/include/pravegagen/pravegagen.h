@@ -293,6 +293,18 @@ PVG_API pvg_status pvg_plan(const pvg_input *old_inputs, size_t old_input_count,
                             size_t input_count, const pvg_options *options, pvg_result **result);
 
 /**
+ * Returns the next API requests that bring a cluster to the state of the inputs, as JSON. The library first asks for the objects that it
+ * needs, and then returns writes, a wait, or the end of the plan. docs/embedding-operators.md describes the loop.
+ * @param live        The answers to the requested reads, each named with the ID of its read, and the previous step's "progress".
+ * @param live_count  The number of those texts, which is 0 in the first call.
+ *
+ * The other parameters are the same as for pvg_render(). The format is ignored.
+ * @include next.c
+ */
+PVG_API pvg_status pvg_next(const pvg_input *live, size_t live_count, const pvg_input *inputs, size_t input_count,
+                            const pvg_options *options, pvg_result **result);
+
+/**
  * Recommends a replica count for each component, for a given number of nodes or a given write rate, and shows the calculation.
  * @param target  The number of nodes that can run a bookie, such as "9", or a write rate, such as "600Mi/s".
  *

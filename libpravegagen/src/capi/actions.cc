@@ -9,6 +9,7 @@
 
 #include "commands/adopt.h"
 #include "commands/commands.h"
+#include "commands/next.h"
 #include "commands/status.h"
 #include "commands/tree_text.h"
 #include "definitions/schema.h"
@@ -102,6 +103,14 @@ constexpr Action kActions[] = {
      [](const Request& request, pvg_result& made) {
        made.compiled = plan_change(made.sources, request.source_count, request.old_state, request.options, output_format(request.format),
                                    made.findings);
+     }},
+    {"next", "next", "", "inputs|live",
+     [](const Request& request, pvg_result& made) {
+       made.compiled = next(made.sources, request.source_count, request.options, given_or(request.given.now));
+     }},
+    {"reconcile", "reconcile", "", "inputs|live",
+     [](const Request& request, pvg_result& made) {
+       made.compiled = reconcile_namespace(made.sources, request.source_count, request.options, given_or(request.given.now));
      }},
     {"teardown", "teardown", "", "inputs",
      [](const Request& request, pvg_result& made) {
@@ -274,6 +283,14 @@ void check_call(const Call& call, DecodeContext& context) {
     if (is_owner_uid(owner)) continue;
     context.error(Code::wrong_type, {"options", "owner-uid"}, "expected [KIND=]UID, got " + quoted(owner),
                   "use the metadata.uid of the custom resource");
+  }
+  const CallOptions& options = value_or_empty(call.options);
+  if ((options.now || action->function == "reconcile") && !reconcile::seconds_of(given_or(options.now))) {
+    context.error(Code::wrong_type, {"options", "now"}, "expected a time in UTC, got " + quoted(given_or(options.now)),
+                  "use the form 2026-01-02T03:04:05Z");
+  }
+  if (action->function == "reconcile" && given_or(options.namespace_).empty()) {
+    context.error(Code::missing_field, {"options", "namespace"}, "reconcile requires a namespace", "set the option namespace");
   }
   if (call.old && call.live)
     context.error(Code::unknown_field, {"live"}, "old and live cannot be used together", "remove one of them", Point::key);

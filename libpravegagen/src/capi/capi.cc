@@ -210,6 +210,14 @@ pvg_status pvg_plan(const pvg_input *old_inputs, size_t old_input_count, int32_t
              [&](Request &request) { request.old_state = pvg::capi::old_state_of(old_state); });
 }
 
+pvg_status pvg_next(const pvg_input *live, size_t live_count, const pvg_input *inputs, size_t input_count, const pvg_options *options,
+                    pvg_result **result) {
+  return compile({inputs, input_count}, {live, live_count}, options, result, [](Request &request, pvg_result &made) {
+    action_of("next").run(request, made);
+    return PVG_OK;
+  });
+}
+
 pvg_status pvg_advise_scale(const pvg_input *inputs, size_t input_count, const char *target, const pvg_options *options,
                             pvg_result **result) {
   if (result != nullptr) *result = nullptr;

@@ -21,14 +21,6 @@ namespace pvg {
 
 namespace {
 
-std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std::size_t begin, std::size_t end, Diagnostics& diagnostics) {
-  std::vector<Document> documents;
-  for (std::size_t i = begin; i < end; ++i) {
-    read_documents(sources[i], static_cast<std::uint32_t>(i), documents, diagnostics);
-  }
-  return live_objects(documents, diagnostics);
-}
-
 // What is rendered without a namespace is in the one that all live objects are in, which is returned then.
 std::string settle_namespaces(const std::vector<ComparedObject>& wanted, std::vector<ComparedObject>& live, Diagnostics& diagnostics) {
   const auto has_none = [](const ComparedObject& object) { return object.namespace_.empty(); };
@@ -103,11 +95,16 @@ bool refuse_blank(const std::vector<Source>& sources, std::size_t begin, Diagnos
   return found;
 }
 
-LiveSide live_side(const std::vector<Source>& sources, std::size_t begin, std::size_t end, const Program& program,
-                   std::vector<ComparedObject>& wanted, Diagnostics& diagnostics) {
-  if (refuse_blank(sources, begin, diagnostics)) return {};
-  std::vector<ComparedObject> live = read_objects(sources, begin, end, diagnostics);
-  if (diagnostics.has_errors()) return {};
+std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std::size_t begin, std::size_t end, Diagnostics& diagnostics) {
+  std::vector<Document> documents;
+  for (std::size_t i = begin; i < end; ++i) {
+    read_documents(sources[i], static_cast<std::uint32_t>(i), documents, diagnostics);
+  }
+  return live_objects(documents, diagnostics);
+}
+
+LiveSide live_side(std::vector<ComparedObject> live, const Program& program, std::vector<ComparedObject>& wanted,
+                   Diagnostics& diagnostics) {
   LiveSide side;
   side.namespace_ = settle_namespaces(wanted, live, diagnostics);
   std::vector<ClusterName> clusters = cluster_names(program);

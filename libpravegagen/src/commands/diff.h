@@ -30,7 +30,11 @@ struct LiveSide {
 
 // What a cluster has of the program's objects, from what kubectl printed, made comparable with the wanted ones: without what
 // servers add. From these the Jobs that are done go.
-[[nodiscard]] LiveSide live_side(const std::vector<Source>& sources, std::size_t begin, std::size_t end, const Program& program,
-                                 std::vector<ComparedObject>& wanted, Diagnostics& diagnostics);
+[[nodiscard]] LiveSide live_side(std::vector<ComparedObject> live, const Program& program, std::vector<ComparedObject>& wanted,
+                                 Diagnostics& diagnostics);
+
+// Reads the objects that kubectl printed from the sources between the two indexes.
+[[nodiscard]] std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std::size_t begin, std::size_t end,
+                                                       Diagnostics& diagnostics);
 
 }  // namespace pvg

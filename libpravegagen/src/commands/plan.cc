@@ -1,4 +1,6 @@
 // The way from one input to another, or from what a cluster has: stages of commands.
+#include "commands/plan.h"
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -164,7 +166,9 @@ std::string storage_outside(const PravegaResource& resource, const std::vector<C
   return claim.empty() || is_ours ? std::string() : "PersistentVolumeClaim " + std::string(claim);
 }
 
-std::vector<ClusterMetadata> metadata_of(const Run& run, const std::vector<ComparedObject>& objects) {
+}  // namespace
+
+std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<ComparedObject>& objects) {
   std::map<const Document*, const ComparedObject*> workloads;  // one of each resource
   for (const ComparedObject& object : objects) {
     if (is_workload(object)) workloads.emplace(object.node->origin, &object);
@@ -184,27 +188,16 @@ std::vector<ClusterMetadata> metadata_of(const Run& run, const std::vector<Compa
   return out;
 }
 
-}  // namespace
-
-CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_count, OldState old, const CompileOptions& options,
-                          OutputFormat format, std::size_t& blockers) {
-  CompileResult result;
-  Run now = compiled(sources, options, result.diagnostics, 0, new_count);
-  if (format != OutputFormat::html) now.model = {};  // Only the diagram needs the model.
-  PreviousState state;
-  Stages stages;
-  if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
-  if (old == OldState::live && state.before.empty() && !result.diagnostics.has_errors() && !has_claims(state.after, state.context)) {
-    check_first_installation(state.after, state.context, stages, result.diagnostics);
+void complete_plan(const std::vector<Source>& sources, const CompileOptions& options, const Run& now, OldState old, PreviousState& state,
+                   Plan& plan, Diagnostics& diagnostics) {
+  Stages& stages = plan.stages;
+  if (old == OldState::live && state.before.empty() && !has_claims(state.after, state.context)) {
+    check_first_installation(state.after, state.context, stages, diagnostics);
+    if (diagnostics.has_errors()) return;
   }
-  if (result.diagnostics.has_errors()) {
-    conclude(options, result.diagnostics);
-    return result;
-  }
-  std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
-  const std::vector<change::Finding> findings = change_findings(state, now, state.after, differences);
+  plan.findings = change_findings(state, now, state.after, plan.differences);
   FindingReports reports(sources, options, state, now);
-  report_findings(findings, old, reports, stages, result.diagnostics);
+  report_findings(plan.findings, old, reports, stages, diagnostics);
   if (state.ignored_error) {
     stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +
                            "). This plan assumes that the cluster runs it anyway. If it was rendered in another mode, pass --old-mode.");
@@ -216,30 +209,50 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   input.accepted = options.accepted;
   input.before = std::move(state.before);
   input.after = std::move(state.after);
-  input.differences = std::move(differences);
+  input.differences = std::move(plan.differences);
   input.done_jobs = std::move(state.done_jobs);
   if (old == OldState::live) input.state = std::move(state.context);
   input.clusters = cluster_names(now.program);
   input.clusters.insert(input.clusters.end(), state.replaced_bookies.begin(), state.replaced_bookies.end());
-  check_restart(input, result.diagnostics);
-  check_replaced_pods(input, result.diagnostics);
-  if (!result.diagnostics.has_errors()) add_rollout(input, reports, stages);
-  reports.report_unused(result.diagnostics);
+  check_restart(input, diagnostics);
+  check_replaced_pods(input, diagnostics);
+  if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
+  reports.report_unused(diagnostics);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
   const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
   if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
+  plan.differences = std::move(input.differences);
+}
+
+Value plan_value(const Plan& plan) {
+  Value tree = stages_value(plan.stages);
+  tree.set("findings", findings_value(plan.findings));
+  return tree;
+}
+
+CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_count, OldState old, const CompileOptions& options,
+                          OutputFormat format, std::size_t& blockers) {
+  CompileResult result;
+  Run now = compiled(sources, options, result.diagnostics, 0, new_count);
+  if (format != OutputFormat::html) now.model = {};  // Only the diagram needs the model.
+  PreviousState state;
+  Plan plan;
+  if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
+  if (!result.diagnostics.has_errors()) {
+    plan.differences = filled_differences(state.before, state.after);
+    complete_plan(sources, options, now, old, state, plan, result.diagnostics);
+  }
+  const Stages& stages = plan.stages;
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   if (format == OutputFormat::html) {
-    result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(input.differences));
+    result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(plan.differences));
   } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {
-    Value tree = stages_value(stages);
-    tree.set("findings", findings_value(findings));
-    result.output = tree_text(tree, format);
+    result.output = tree_text(plan_value(plan), format);
   }
   return result;
 }
@@ -252,7 +265,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, const CompileOpt
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<ComparedObject> objects = compared_objects(run.graph);
-  const Stages stages = teardown({objects, metadata_of(run, objects), delete_data});
+  const Stages stages = teardown({objects, cluster_metadata(run, objects), delete_data});
   result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
   return result;
 }

@@ -92,28 +92,39 @@ bool compile_despite_rules(const std::vector<Source>& sources, const CompileOpti
   return std::none_of(problems.all().begin(), problems.all().end(), spoils_objects);
 }
 
+PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const Run& now,
+                         Diagnostics& diagnostics) {
+  PreviousState state;
+  state.after = std::move(rendered);
+  LiveSide live = live_side(std::move(objects), now.program, state.after, diagnostics);
+  state.before = std::move(live.objects);
+  state.context = std::move(live.state);
+  state.done_jobs = std::move(live.done_jobs);
+  // An unfinished restart is not a difference. A plan finds it in the context and continues it.
+  for (ComparedObject& object : state.before) {
+    if (Value* annotations = is_workload(object) ? member_at(object.tree, "metadata.annotations") : nullptr) {
+      annotations->erase(kRestartAnnotation);
+    }
+  }
+  // With an explicit namespace, no command of a plan depends on kubectl's context.
+  for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs}) {
+    if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
+  }
+  state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
+  return state;
+}
+
 PreviousState previous_state(const std::vector<Source>& sources, std::size_t new_count, OldState old, const Run& now,
                              const CompileOptions& options, Diagnostics& diagnostics) {
   PreviousState state;
   state.after = compared_objects(now.graph);
+  if (refuse_blank(sources, new_count, diagnostics)) return state;
   if (old == OldState::live) {
-    LiveSide live = live_side(sources, new_count, sources.size(), now.program, state.after, diagnostics);
-    state.before = std::move(live.objects);
-    state.context = std::move(live.state);
-    state.done_jobs = std::move(live.done_jobs);
-    // An unfinished restart is not a difference. A plan finds it in the context and continues it.
-    for (ComparedObject& object : state.before) {
-      if (Value* annotations = is_workload(object) ? member_at(object.tree, "metadata.annotations") : nullptr) {
-        annotations->erase(kRestartAnnotation);
-      }
-    }
-    // With an explicit namespace, no command of a plan depends on kubectl's context.
-    for (auto* objects : {&state.before, &state.after, &state.context, &state.done_jobs}) {
-      if (!live.namespace_.empty()) set_namespace(live.namespace_, *objects);
-    }
-  } else if (sources.size() > new_count && !refuse_blank(sources, new_count, diagnostics)) {
-    read_previous_input(sources, new_count, now, options, state, diagnostics);
+    std::vector<ComparedObject> objects = read_objects(sources, new_count, sources.size(), diagnostics);
+    if (diagnostics.has_errors()) return state;
+    return live_state(std::move(objects), std::move(state.after), now, diagnostics);
   }
+  if (sources.size() > new_count) read_previous_input(sources, new_count, now, options, state, diagnostics);
   state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
   return state;
 }

@@ -32,6 +32,10 @@ struct PreviousState {
 [[nodiscard]] PreviousState previous_state(const std::vector<Source>& sources, std::size_t new_count, OldState old, const Run& now,
                                            const CompileOptions& options, Diagnostics& diagnostics);
 
+// Takes live objects as the old side. `rendered` are the objects of `now`.
+[[nodiscard]] PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const Run& now,
+                                       Diagnostics& diagnostics);
+
 // Applies the change rules. The differences are those between `state.before` and `after`, which are objects of `now`.
 [[nodiscard]] std::vector<change::Finding> change_findings(const PreviousState& state, const Run& now,
                                                            const std::vector<ComparedObject>& after,

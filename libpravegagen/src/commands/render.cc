@@ -302,7 +302,12 @@ CompileResult crds(std::string_view kind, SchemaText text, OutputFormat format) 
                             : kinds.empty() ? Value::List()
                                             : custom_resource_definitions(text, &kinds.front());
   if (found.empty()) {
-    result.diagnostics.add(no_such_kind(kind));
+    Diagnostic problem = no_such_kind(kind);
+    if (!kinds.empty()) {
+      problem.message = std::string(kind) + " has no CRD, because it exists only in files";
+      problem.hint = "use PravegaCluster, BookkeeperCluster, ZookeeperCluster or RenderConfig";
+    }
+    result.diagnostics.add(std::move(problem));
   } else if (format == OutputFormat::yaml) {
     for (const Value& one : found) result.output.append(result.output.empty() ? "" : "---\n").append(tree_text(one, format));
   } else if (found.size() == 1) {

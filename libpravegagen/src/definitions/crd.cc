@@ -64,7 +64,10 @@ Value status_schema(bool is_zookeeper) {
                                        {"lastUpdateTime", text()},
                                        {"lastTransitionTime", text()}}));
   Value members = object(Value::map({{"ready", list_of(text())}, {"unready", list_of(text())}}));
-  Value properties = Value::map({{"conditions", list_of(std::move(condition))},
+  const Value memory = Value::map({{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}});
+  Value properties = Value::map({{"observedGeneration", Value::map({{"type", "integer"}, {"format", "int64"}})},
+                                 {"pravegagen", memory},
+                                 {"conditions", list_of(std::move(condition))},
                                  {"currentVersion", text()},
                                  {"targetVersion", text()},
                                  {"replicas", number()},
@@ -138,29 +141,40 @@ Value version_of(const Definition& definition, const KnownKind& known, SchemaTex
   return out;
 }
 
+Value definition_object(const KnownKind& known, const std::string& plural, Value versions) {
+  Value names = Value::map({{"kind", known.kind},
+                            {"listKind", std::string(known.kind) + "List"},
+                            {"plural", plural},
+                            {"singular", plural.substr(0, plural.size() - 1)}});
+  if (!known.short_name.empty()) names.set("shortNames", Value::list({Value(known.short_name)}));
+  names.set("categories", Value::list({Value("pravega")}));
+  return Value::map(
+      {{"apiVersion", "apiextensions.k8s.io/v1"},
+       {"kind", "CustomResourceDefinition"},
+       {"metadata", Value::map({{"name", plural + "." + std::string(known.group)}})},
+       {"spec",
+        Value::map({{"group", known.group}, {"names", std::move(names)}, {"scope", "Namespaced"}, {"versions", std::move(versions)}})}});
+}
+
 Value definition_object(const Definition& definition, SchemaText detail) {
-  const KnownKind& known = *definition.kind;
-  const std::string plural(definition.plural);
-  Value versions = Value::list({version_of(definition, known, detail)});
+  Value versions = Value::list({version_of(definition, *definition.kind, detail)});
   if (definition.first != nullptr) versions.push_back(version_of(definition, *definition.first, detail));
-  return Value::map({{"apiVersion", "apiextensions.k8s.io/v1"},
-                     {"kind", "CustomResourceDefinition"},
-                     {"metadata", Value::map({{"name", plural + "." + std::string(known.group)}})},
-                     {"spec", Value::map({{"group", known.group},
-                                          {"names", Value::map({{"kind", known.kind},
-                                                                {"listKind", std::string(known.kind) + "List"},
-                                                                {"plural", plural},
-                                                                {"singular", plural.substr(0, plural.size() - 1)},
-                                                                {"shortNames", Value::list({Value(known.short_name)})},
-                                                                {"categories", Value::list({Value("pravega")})}})},
-                                          {"scope", "Namespaced"},
-                                          {"versions", std::move(versions)}})}});
+  return definition_object(*definition.kind, std::string(definition.plural), std::move(versions));
+}
+
+// Only the operator reads a RenderConfig from a cluster.
+Value render_config_definition(SchemaText detail) {
+  const Value schema = object(Value::map({{"spec", structural_schema(kRenderConfig.spec(), detail)}}));
+  const Value version = Value::map(
+      {{"name", kRenderConfig.version}, {"served", true}, {"storage", true}, {"schema", Value::map({{"openAPIV3Schema", schema}})}});
+  return definition_object(kRenderConfig, "renderconfigs", Value::list({version}));
 }
 
 }  // namespace
 
 Value::List custom_resource_definitions(SchemaText text, const KnownKind* only) {
   Value::List out;
+  if (only != nullptr && only->kind == kRenderConfig.kind) out.push_back(render_config_definition(text));
   for (const Definition& definition : kDefinitions) {
     if (only == nullptr || only->spec == definition.kind->spec) out.push_back(definition_object(definition, text));
   }

@@ -19,8 +19,6 @@ namespace pvg {
 
 namespace {
 
-constexpr std::string_view kFinalizer = "cleanUpZookeeper";  // of all three operators; one of them adds a name
-
 // "bookkeeperclusters.bookkeeper.pravega.io".
 std::string type_of(const ComparedObject& resource) {
   return lower_case(resource.kind) + "s." + std::string(api_group(resource.api_version));
@@ -165,7 +163,7 @@ class AdoptionPlanner {
     }
     std::string look = "sleep 10";
     for (const ComparedObject& resource : input_.resources)
-      look += "\n" + run(kStillGone, resource, {{"__FINALIZER__", std::string(kFinalizer)}});
+      look += "\n" + run(kStillGone, resource, {{"__FINALIZER__", std::string(kOperatorFinalizer)}});
     stage.gates = {{"Check that no operator adds the finalizers again", std::move(look), {}}};
   }
 
@@ -175,7 +173,7 @@ class AdoptionPlanner {
     const Value* finalizers = member_at(resource.tree, "metadata.finalizers");
     if (finalizers != nullptr && finalizers->is_list()) {
       for (const Value& one : finalizers->items()) {
-        if (!one.is_string() || one.string().starts_with(kFinalizer)) continue;
+        if (!one.is_string() || one.string().starts_with(kOperatorFinalizer)) continue;
         if (others.is_null()) others = Value(Value::List());
         others.push_back(one);
       }

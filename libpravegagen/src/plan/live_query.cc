@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "compare/object_shapes.h"
-#include "text/trim.h"
-
 namespace pvg {
 
 std::vector<LiveQuery> live_queries(const std::vector<ComparedObject>& rendered) {
@@ -39,21 +36,6 @@ void check_first_installation(const std::vector<ComparedObject>& rendered, const
                     ", which the input does not use, so the plan would be a new installation and could overwrite running clusters";
   problem.hint = "read the live objects from the namespace of the custom resources";
   diagnostics.add(std::move(problem));
-}
-
-std::string operator_owner(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
-  for (const ComparedObject& object : live) {
-    const auto is_same = [&](const ComparedObject& one) {
-      return one.kind == object.kind && one.name == object.name && (one.namespace_.empty() || one.namespace_ == object.namespace_);
-    };
-    const bool is_ours = at(object.tree, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
-    if (!is_workload(object) || is_ours || std::ranges::none_of(rendered, is_same)) continue;
-    for (const Value& owner : items(at(object.tree, {"metadata", "ownerReferences"}))) {
-      if (api_group(owner.text_at("apiVersion")).ends_with(".pravega.io"))
-        return concat({owner.text_at("kind"), "/", owner.text_at("name")});
-    }
-  }
-  return {};
 }
 
 }  // namespace pvg

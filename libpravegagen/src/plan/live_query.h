@@ -1,4 +1,4 @@
-// Decides which live objects a plan needs, and what it means when the cluster has none of them or when an operator owns them.
+// Decides which live objects a plan needs, and what it means when the cluster has none of them.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@ namespace pvg {
 struct ListedKind {
   std::string_view api_version;
   std::string_view kind;
-  std::string_view short_name;  // The name that kubectl accepts.
+  std::string_view kubectl_name;
 };
 
 // A plan needs all objects of these kinds, because it deletes those that are no longer rendered. Do not
@@ -33,12 +33,14 @@ inline constexpr auto kListedKinds = std::to_array<ListedKind>({
     {"autoscaling/v2", "HorizontalPodAutoscaler", "hpa"},
 });
 
-// A plan also deletes objects of these types that are no longer rendered, if it sees them. A client should list those that have the label
-// kManagedSelector, one group of types at a time. It can ignore a failure: a cluster can lack the CRDs, and a user the permission.
-inline constexpr auto kOptionalTypes = std::to_array<std::string_view>({
-    "roles,rolebindings",
-    "podmonitors.monitoring.coreos.com,prometheusrules.monitoring.coreos.com",
-    "certificates.cert-manager.io",
+// A plan also deletes objects of these kinds that are no longer rendered, if it sees them. Only those with the label kManagedSelector are
+// listed. A cluster can lack the CRDs, and a user the permission.
+inline constexpr auto kOptionalKinds = std::to_array<ListedKind>({
+    {"rbac.authorization.k8s.io/v1", "Role", "roles"},
+    {"rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings"},
+    {"monitoring.coreos.com/v1", "PodMonitor", "podmonitors.monitoring.coreos.com"},
+    {"monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules.monitoring.coreos.com"},
+    {"cert-manager.io/v1", "Certificate", "certificates.cert-manager.io"},
 });
 inline constexpr std::string_view kManagedSelector = "app.kubernetes.io/managed-by=pravegagen";
 
@@ -48,7 +50,7 @@ inline constexpr ListedKind kPodKind = {"v1", "Pod", "pods"};
 // The objects to read from one namespace.
 struct LiveQuery {
   std::string namespace_;                    // Empty for cluster-scoped objects and for the client's default namespace.
-  bool lists = false;                        // Whether to list kListedKinds, kOptionalTypes and pods.
+  bool lists = false;                        // Whether to list kListedKinds, kOptionalKinds and pods.
   std::vector<const ComparedObject*> named;  // Rendered objects of other kinds. Reading them by name avoids reading unrelated Secrets.
 };
 
@@ -59,9 +61,5 @@ struct LiveQuery {
 // state was read from other namespaces than those of the input, because the clusters might then exist.
 void check_first_installation(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& state, Stages& stages,
                               Diagnostics& diagnostics);
-
-// Returns the custom resource, such as "ZookeeperCluster/zk", through which an upstream operator owns one of the rendered workloads.
-// Returns an empty string if there is none. The rendered objects' trees are not used.
-[[nodiscard]] std::string operator_owner(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
 
 }  // namespace pvg

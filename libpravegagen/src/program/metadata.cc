@@ -28,10 +28,6 @@ constexpr std::string_view kServerKeys[] = {
     "selfLink",
 };
 
-// pkg/util/zookeeper_util.go of pravega-operator and bookkeeper-operator (which appends the PravegaCluster's name),
-// pkg/utils/finalizer_utils.go of zookeeper-operator.
-constexpr std::string_view kOperatorFinalizer = "cleanUpZookeeper";
-
 bool is_server_key(std::string_view key) { return std::find(std::begin(kServerKeys), std::end(kServerKeys), key) != std::end(kServerKeys); }
 
 // Reports a name that Kubernetes would refuse; `problem` is what is wrong with its syntax.

@@ -10,6 +10,9 @@
 
 namespace pvg {
 
+// All three upstream operators use this finalizer. bookkeeper-operator appends the name of the PravegaCluster.
+inline constexpr std::string_view kOperatorFinalizer = "cleanUpZookeeper";
+
 struct Metadata {
   std::string name;
   std::string namespace_;  // empty when not given

@@ -69,25 +69,6 @@ Value names_or_null(const std::vector<std::string>& names) {
   return Value(std::move(out));
 }
 
-Value operator_status(const ClusterStatus& cluster) {
-  std::int64_t wanted = 0;
-  std::int64_t current = 0;
-  std::int64_t ready = 0;
-  for (const ComponentStatus& one : cluster.components) {
-    wanted += one.wanted;
-    current += one.current;
-    ready += one.ready;
-  }
-  Value out = Value::map({{"conditions", value_of(cluster.own_conditions)}});
-  if (!cluster.current_version.empty()) out.set("currentVersion", cluster.current_version);
-  if (!cluster.target_version.empty()) out.set("targetVersion", cluster.target_version);
-  out.set("replicas", wanted);
-  if (cluster.cluster.kind != "ZookeeperCluster") out.set("currentReplicas", current);
-  out.set("readyReplicas", ready);
-  out.set("members", Value::map({{"ready", names_or_null(cluster.ready_pods)}, {"unready", names_or_null(cluster.unready_pods)}}));
-  return out;
-}
-
 Value value_of(const ClusterStatus& cluster) {
   Value::List components;
   for (const ComponentStatus& one : cluster.components) {
@@ -158,6 +139,25 @@ std::string cluster_statuses_text(const std::vector<ClusterStatus>& clusters) {
     append_data_health(out, cluster);
     for (const Weight weight : {Weight::blocks, Weight::waits, Weight::note}) append_findings(out, cluster.findings, weight);
   }
+  return out;
+}
+
+Value operator_status(const ClusterStatus& cluster) {
+  std::int64_t wanted = 0;
+  std::int64_t current = 0;
+  std::int64_t ready = 0;
+  for (const ComponentStatus& one : cluster.components) {
+    wanted += one.wanted;
+    current += one.current;
+    ready += one.ready;
+  }
+  Value out = Value::map({{"conditions", value_of(cluster.own_conditions)}});
+  if (!cluster.current_version.empty()) out.set("currentVersion", cluster.current_version);
+  if (!cluster.target_version.empty()) out.set("targetVersion", cluster.target_version);
+  out.set("replicas", wanted);
+  if (cluster.cluster.kind != "ZookeeperCluster") out.set("currentReplicas", current);
+  out.set("readyReplicas", ready);
+  out.set("members", Value::map({{"ready", names_or_null(cluster.ready_pods)}, {"unready", names_or_null(cluster.unready_pods)}}));
   return out;
 }
 

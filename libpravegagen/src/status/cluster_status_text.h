@@ -16,4 +16,7 @@ namespace pvg {
 // what an operator would write into the custom resource, without times, which nobody here knows.
 [[nodiscard]] Value cluster_statuses_value(const std::vector<ClusterStatus>& clusters);
 
+// Returns the status fields that the upstream operators write.
+[[nodiscard]] Value operator_status(const ClusterStatus& cluster);
+
 }  // namespace pvg

@@ -1,0 +1,258 @@
+#include "commands/next.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "commands/plan.h"
+#include "compare/object_shapes.h"
+#include "model/checksum.h"
+#include "program/metadata.h"
+#include "reconcile/conditions.h"
+#include "reconcile/resource_status.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg {
+
+namespace {
+
+using reconcile::NextStep;
+using reconcile::State;
+
+// The value of the option `accept` that lets a rollout start while pods are down.
+constexpr std::string_view kAcceptMissingPods = "missing-pods";
+
+// The upstream operators put the UID of the custom resource into their objects. Removing it would recreate their StatefulSets.
+void keep_operator_marks(const Value& live, Value& rendered) {
+  Value* metadata = rendered.find("metadata");
+  if (metadata == nullptr) return;
+  const Value& owners = at(live, {"metadata", "ownerReferences"});
+  if (metadata->find("ownerReferences") == nullptr && !owners.is_null()) metadata->set("ownerReferences", owners);
+  for (const std::string_view label : {"owner-rv", "uid"}) {
+    const Value& value = at(live, {"metadata", "labels", label});
+    if (!value.is_null() && metadata->find("labels") != nullptr) metadata->find("labels")->set(label, value);
+  }
+  if (items(at(rendered, {"spec", "volumeClaimTemplates"})).empty()) return;
+  for (Value& claim : member_at(rendered, "spec.volumeClaimTemplates")->items()) {
+    for (const Value& old : items(at(live, {"spec", "volumeClaimTemplates"}))) {
+      if (metadata_text(old, "name") == metadata_text(claim, "name")) keep_operator_marks(old, claim);
+    }
+  }
+}
+
+bool has_resource_owner(const ComparedObject& object) {
+  return std::ranges::any_of(items(at(object.tree, {"metadata", "ownerReferences"})),
+                             [](const Value& owner) { return api_group(owner.text_at("apiVersion")).ends_with(".pravega.io"); });
+}
+
+std::string difference_digest(const ObjectDifference& difference) {
+  std::string text = object_key(difference.object);
+  for (const FieldChange& field : difference.fields) text += concat({field.path, compact_json(field.before), compact_json(field.after)});
+  return checksum(text);
+}
+
+class Stepper {
+ public:
+  Stepper(NextInput input, Diagnostics& diagnostics) : input_(std::move(input)), diagnostics_(diagnostics), progress_(input_.progress) {
+    accepts_missing_pods_ = std::erase(input_.options.accepted, kAcceptMissingPods) > 0;
+    std::string text;
+    for (const ComparedObject& object : input_.rendered) text += compact_json(object.tree);
+    rendered_digest_ = checksum(text);
+    const CompileOptions& options = input_.options;
+    const std::string target =
+        checksum(concat({rendered_digest_, join(options.restart, ","), ";", join(options.replace, ","), ";", join(options.accepted, ",")}));
+    if (progress_.text_at("target") != target) progress_ = Value::map({{"target", target}, {"tolerated", input_.tolerated}});
+  }
+
+  NextStep step() {
+    find_origin();
+    std::optional<NextStep> out = progress_.find("actions") == nullptr ? std::nullopt : continue_plan();
+    if (!out || is_due_for_new_plan(*out)) out = start_plan();
+    out->origin = origin_;
+    out->has_finished_plan = has_finished();
+    out->tolerated = at(progress_, "tolerated");
+    out->progress = std::move(progress_);
+    return std::move(*out);
+  }
+
+ private:
+  void find_origin() {
+    const ObjectIndex rendered(input_.rendered);
+    for (const ComparedObject& object : input_.live) {
+      if (!is_workload(object)) continue;
+      const ComparedObject* same = rendered.find(object);
+      if (same == nullptr) same = rendered.find({object.api_version, object.kind, {}, object.name, nullptr, {}});
+      if (same == nullptr) continue;
+      if (origin_ == "none") origin_ = "pravegagen";
+      if (!has_resource_owner(object)) continue;
+      const bool is_ours = at(object.tree, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
+      if (!is_ours) origin_ = "upstream";
+      if (is_ours && origin_ != "upstream" && !has_resource_owner(*same)) origin_ = "operator";
+    }
+  }
+
+  [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
+  [[nodiscard]] bool has_requests() const {
+    return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
+  }
+
+  std::optional<NextStep> continue_plan() {
+    reconcile::Verdict verdict{};
+    std::optional<NextStep> out = reconcile::continue_plan(progress_, input_.live, accepts_missing_pods_, input_.now, verdict);
+    if (verdict == reconcile::Verdict::finished) {
+      progress_.set("finished", true);
+      removed_ = at(progress_, "differences");
+    }
+    return out;
+  }
+
+  // Only a new plan notices changes to the cluster, such as a deleted ConfigMap that the awaited pods need. A replacement is not planned
+  // again, because that could delete the new volumes of a pod that starts slowly.
+  [[nodiscard]] bool is_due_for_new_plan(const NextStep& step) const {
+    constexpr std::int64_t kSeconds = 120;
+    return step.waited_seconds >= kSeconds && input_.now - reconcile::integer_at(progress_, {"planned"}) >= kSeconds && !has_requests();
+  }
+
+  // Returns a description of the first tolerated difference.
+  std::string remove_tolerated(std::vector<ObjectDifference>& differences) {
+    Value::List tolerated;
+    Value::List others;
+    std::string description;
+    std::erase_if(differences, [&](const ObjectDifference& difference) {
+      if (difference.kind != ChangeKind::changed || difference.fields.empty()) return false;
+      const Value digest = difference_digest(difference);
+      const bool is_tolerated =
+          std::ranges::count(items(removed_), digest) + std::ranges::count(items(at(progress_, "tolerated")), digest) > 0;
+      (is_tolerated ? tolerated : others).push_back(digest);
+      if (is_tolerated && description.empty()) {
+        description = concat({difference.object.kind, "/", difference.object.name, " differs in ", difference.fields.front().path,
+                              ", because another program changed it again after an update"});
+      }
+      return is_tolerated;
+    });
+    progress_.set("tolerated", std::move(tolerated));
+    progress_.set("differences", std::move(others));
+    return description;
+  }
+
+  NextStep start_plan() {
+    progress_.erase("actions");
+    CompileOptions options = input_.options;
+    if (!has_requests()) options.restart = options.replace = {};
+    if (input_.run.mode == Mode::operators) {
+      const ObjectIndex live(input_.live);
+      for (ComparedObject& object : input_.rendered) {
+        if (const ComparedObject* same = live.find(object)) keep_operator_marks(same->tree, object.tree);
+      }
+    }
+    PreviousState state = live_state(input_.live, std::move(input_.rendered), input_.run, diagnostics_);
+    if (diagnostics_.has_errors()) return {};
+    Plan plan{filled_differences(state.before, state.after)};
+    std::string tolerated = remove_tolerated(plan.differences);
+    complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
+    if (diagnostics_.has_errors()) return {};
+    std::vector<Stage>& stages = plan.stages.stages;
+    if (!has_finished() && plan.stages.blockers.empty()) stages.insert(stages.end(), input_.checks.begin(), input_.checks.end());
+    NextStep out = first_step(plan.stages);
+    if (out.state == State::done) out.message = std::move(tolerated);
+    out.plan = plan_value(plan);
+    return out;
+  }
+
+  NextStep first_step(const Stages& plan) {
+    if (!plan.blockers.empty()) {
+      const Blocker& first = plan.blockers.front();
+      const bool loses_data = first.risk == Risk::data_loss;
+      return {.state = State::blocked,
+              .reason = loses_data ? "DataLoss" : "Forbidden",
+              .message = concat(
+                  {first.object, ": ", first.message, " [", loses_data ? first.name() : code_text(first.code), "]. Hint: ", first.hint})};
+    }
+    if (plan.stages.empty()) {
+      progress_.set("finished", true);
+      return {};
+    }
+    const auto restarts = std::ranges::find_if(plan.stages, [](const Stage& stage) { return stage.risk != Risk::none; });
+    if (input_.requires_approval && restarts != plan.stages.end() && input_.approval != rendered_digest_) {
+      return {
+          .state = State::blocked,
+          .reason = "ApprovalRequired",
+          .message = concat(
+              {"No spec has changed, but the objects differ from what this version of pravegagen renders. The update includes this stage: ",
+               restarts->title, " [", risk_label(restarts->risk),
+               "]. To start it, set the annotation pravegagen.io/approve=", rendered_digest_})};
+    }
+    progress_.set("planned", input_.now);
+    progress_.set("actions", reconcile::action_list(plan));
+    std::optional<NextStep> out = continue_plan();
+    if (!out) return {.state = State::wait, .reason = "Updating", .message = plan.stages.front().title};
+    // Nothing has been written yet, so the next call can plan again.
+    if (out->state != State::write) progress_.erase("actions");
+    return std::move(*out);
+  }
+
+  NextInput input_;
+  Diagnostics& diagnostics_;
+  Value progress_;
+  Value removed_;  // The digests of the differences that the plan which has just finished was to remove.
+  std::string rendered_digest_;
+  std::string_view origin_ = "none";
+  bool accepts_missing_pods_ = false;
+};
+
+// A status that pravegagen computed does not show that an upstream operator runs the cluster.
+Run compiled_for_next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options,
+                      Diagnostics& diagnostics) {
+  Run run = read(sources, options, diagnostics, 0, input_count);
+  for_each_resource(run.program,
+                    [](auto& resource) { resource.live = resource.live && !reconcile::has_our_status(resource.document->root); });
+  complete(sources, options, run, diagnostics);
+  if (is_readable(diagnostics)) compile(run, diagnostics);
+  return run;
+}
+
+Value::List resource_statuses(const Run& run, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
+  Value::List out;
+  for_each_resource(run.program, [&](const auto& resource) {
+    Value tree = resource.document->root;
+    tree.find("metadata")->set("namespace", resource.namespace_);
+    Value entry = Value::map({{"kind", tree.text_at("kind")}, {"name", resource.name}});
+    if (!resource.namespace_.empty()) entry.set("namespace", resource.namespace_);
+    entry.set("status", reconcile::resource_status(tree, step, live, now));
+    out.push_back(std::move(entry));
+  });
+  return out;
+}
+
+}  // namespace
+
+NextStep next_step(NextInput input, Diagnostics& diagnostics) { return Stepper(std::move(input), diagnostics).step(); }
+
+CompileResult next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options, std::string_view now) {
+  CompileResult result;
+  const Run run = compiled_for_next(sources, input_count, options, result.diagnostics);
+  reconcile::Answers answers(sources, input_count, result.diagnostics);
+  reconcile::Snapshot snapshot;
+  std::vector<ComparedObject> rendered;
+  if (!result.diagnostics.has_errors()) rendered = compared_objects(run.graph);
+  answers.read_for(rendered, snapshot);
+  Value progress = answers.progress("progress");
+  NextStep step;
+  Value::List statuses;
+  if (!snapshot.is_complete()) {
+    step = incomplete_step(std::move(snapshot));
+    if (step.state != State::read) step.progress = std::move(progress);
+  } else if (!result.diagnostics.has_errors()) {
+    step = next_step(
+        {sources, options, run, std::move(rendered), snapshot.objects, std::move(progress), reconcile::seconds_of(now).value_or(0)},
+        result.diagnostics);
+    statuses = resource_statuses(run, step, snapshot.objects, now);
+  }
+  conclude(options, result.diagnostics);
+  Value out = step_value(std::move(step));
+  if (!statuses.empty()) out.set("statuses", std::move(statuses));
+  result.output = compact_json(out) + "\n";
+  return result;
+}
+
+}  // namespace pvg

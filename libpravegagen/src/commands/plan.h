@@ -1,0 +1,28 @@
+// The planning steps that `plan`, `next` and `reconcile` share.
+#pragma once
+
+#include <vector>
+
+#include "commands/previous_state.h"
+#include "plan/stages.h"
+#include "plan/teardown.h"
+
+namespace pvg {
+
+struct Plan {
+  std::vector<ObjectDifference> differences = {};  // The caller sets them.
+  std::vector<change::Finding> findings = {};
+  Stages stages = {};
+};
+
+// Fills in the findings and the stages. It moves the objects out of `state`. The plan is usable unless this adds an error to `diagnostics`.
+void complete_plan(const std::vector<Source>& sources, const CompileOptions& options, const Run& now, OldState old, PreviousState& state,
+                   Plan& plan, Diagnostics& diagnostics);
+
+// Returns the plan as `plan -o json` prints it.
+[[nodiscard]] Value plan_value(const Plan& plan);
+
+// Returns one entry for each PravegaCluster of the run. The entries point into `objects`, which are the objects of the run.
+[[nodiscard]] std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<ComparedObject>& objects);
+
+}  // namespace pvg

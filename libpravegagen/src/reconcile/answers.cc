@@ -1,0 +1,110 @@
+#include "reconcile/answers.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "compare/live_objects.h"
+#include "plan/live_query.h"
+#include "reconcile/conditions.h"
+#include "text/trim.h"
+#include "value/reader.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+constexpr std::int64_t kUnauthorized = 401;
+constexpr std::int64_t kForbidden = 403;
+constexpr std::int64_t kNotFound = 404;
+
+Value read_value(std::string id, const Read& request) {
+  Value out = Value::map({{"id", std::move(id)}, {"apiVersion", request.api_version}, {"kind", request.kind}});
+  if (!request.namespace_.empty()) out.set("namespace", request.namespace_);
+  if (!request.name.empty()) out.set("name", request.name);
+  if (!request.label_selector.empty()) out.set("labelSelector", request.label_selector);
+  return out;
+}
+
+}  // namespace
+
+Answers::Answers(const std::vector<Source>& sources, std::size_t begin, Diagnostics& diagnostics)
+    : sources_(sources), diagnostics_(diagnostics) {
+  for (std::size_t i = begin; i < sources.size(); ++i) answers_[sources[i].name].source = static_cast<std::uint32_t>(i);
+}
+
+std::string_view Answers::text(std::string_view name) const {
+  const auto found = answers_.find(name);
+  return found == answers_.end() ? std::string_view() : std::string_view(sources_[found->second.source].text);
+}
+
+Value Answers::progress(std::string_view name) const {
+  const auto found = answers_.find(name);
+  std::vector<Document> documents;
+  if (found != answers_.end()) read_documents(sources_[found->second.source], found->second.source, documents, diagnostics_);
+  return documents.empty() ? Value() : std::move(documents.front().root);
+}
+
+void Answers::parse(Answer& answer) {
+  if (std::exchange(answer.is_parsed, true)) return;
+  const Source& source = sources_[answer.source];
+  std::vector<Document> documents;
+  read_documents(source, answer.source, documents, diagnostics_);
+  if (documents.empty() && !diagnostics_.has_errors()) {
+    Diagnostic problem;
+    problem.code = Code::nothing_to_render;
+    problem.message = concat({"the answer to the read ", source.name, " is empty, which usually means that the request failed"});
+    problem.hint = "pass the response as JSON, or a Status object with the HTTP status in its field `code`";
+    diagnostics_.add(std::move(problem));
+  } else if (documents.size() == 1 && documents.front().root.text_at("kind") == "Status") {
+    answer.status = std::move(documents.front().root);
+  } else {
+    answer.objects = live_objects(documents, diagnostics_);
+  }
+}
+
+void Answers::read(const Read& request, Snapshot& snapshot) {
+  std::string id = concat({request.api_version, "/", request.kind, "/", request.namespace_, "/", request.name});
+  const auto found = answers_.find(id);
+  if (found == answers_.end()) {
+    snapshot.missing.push_back(read_value(std::move(id), request));
+    return;
+  }
+  Answer& answer = found->second;
+  parse(answer);
+  snapshot.objects.insert(snapshot.objects.end(), answer.objects.begin(), answer.objects.end());
+  const std::int64_t code = integer_at(answer.status, {"code"});
+  const bool is_tolerated = (code == kNotFound && request.tolerate != Tolerate::nothing) ||
+                            (code == kForbidden && request.tolerate == Tolerate::not_found_or_forbidden);
+  if (answer.status.is_null() || is_tolerated || !snapshot.failure.empty()) return;
+  snapshot.failure =
+      concat({"cannot read ", request.kind, request.name.empty() ? " objects" : "/", request.name, ": ", answer.status.text_at("message")});
+  snapshot.is_forbidden = code == kForbidden || code == kUnauthorized;
+}
+
+void Answers::read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot) {
+  for (const LiveQuery& query : live_queries(rendered)) {
+    if (query.lists) {
+      for (const ListedKind& kind : kListedKinds) read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
+      read({kPodKind.api_version, kPodKind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
+      for (const ListedKind& kind : kOptionalKinds) {
+        read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::not_found_or_forbidden, kManagedSelector}, snapshot);
+      }
+    }
+    for (const ComparedObject* object : query.named) {
+      Snapshot named;
+      read({object->api_version, object->kind, object->namespace_, object->name}, named);
+      for (ComparedObject& found : named.objects) {
+        const auto is_same = [&](const ComparedObject& other) {
+          return other.kind == found.kind && other.name == found.name && other.namespace_ == found.namespace_;
+        };
+        if (std::ranges::none_of(snapshot.objects, is_same)) snapshot.objects.push_back(std::move(found));
+      }
+      for (Value& request : named.missing) snapshot.missing.push_back(std::move(request));
+      if (!snapshot.failure.empty()) continue;
+      snapshot.failure = std::move(named.failure);
+      snapshot.is_forbidden = named.is_forbidden;
+    }
+  }
+}
+
+}  // namespace pvg::reconcile

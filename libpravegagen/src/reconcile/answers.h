@@ -1,0 +1,70 @@
+// The reads that the library requests from a client, and the client's answers. A decision is made only when every read has an answer, so a
+// client cannot make a running cluster look like an empty namespace by reading too little.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "compare/object_difference.h"
+#include "text/diagnostic.h"
+#include "text/source.h"
+
+namespace pvg::reconcile {
+
+// The failures of a read that count as an empty answer.
+enum class Tolerate : std::uint8_t { nothing, not_found, not_found_or_forbidden };
+
+struct Read {
+  std::string_view api_version;
+  std::string_view kind;
+  std::string_view namespace_;
+  std::string_view name = {};  // Empty for a list.
+  Tolerate tolerate = Tolerate::not_found;
+  std::string_view label_selector = {};
+};
+
+// The result of one or more reads. The objects are complete only if there are no missing reads and there is no failure.
+struct Snapshot {
+  std::vector<ComparedObject> objects;
+  Value::List missing;
+  std::string failure;
+  bool is_forbidden = false;  // The failure lasts until a user grants a permission.
+
+  [[nodiscard]] bool is_complete() const { return missing.empty() && failure.empty(); }
+};
+
+class Answers {
+ public:
+  // The answers are the sources from `begin` on. Each is named for its read.
+  Answers(const std::vector<Source>& sources, std::size_t begin, Diagnostics& diagnostics);
+
+  void read(const Read& request, Snapshot& snapshot);
+
+  // Reads everything that a plan for the rendered objects needs.
+  void read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot);
+
+  // Returns the text with this name, or an empty string.
+  [[nodiscard]] std::string_view text(std::string_view name) const;
+  // Returns the parsed text with this name, or a null value.
+  [[nodiscard]] Value progress(std::string_view name) const;
+
+ private:
+  struct Answer {
+    std::uint32_t source = 0;
+    bool is_parsed = false;
+    std::vector<ComparedObject> objects = {};
+    Value status = {};  // The Status of a failed request.
+  };
+
+  void parse(Answer& answer);
+
+  const std::vector<Source>& sources_;
+  Diagnostics& diagnostics_;
+  std::map<std::string_view, Answer> answers_;
+};
+
+}  // namespace pvg::reconcile

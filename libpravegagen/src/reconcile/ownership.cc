@@ -1,0 +1,159 @@
+#include "reconcile/ownership.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "compare/live_objects.h"
+#include "graph/images.h"
+#include "program/metadata.h"
+#include "reconcile/conditions.h"
+#include "reconcile/resource_status.h"
+#include "reconcile/writes.h"
+#include "text/trim.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+// Other projects have images with the same name. Only the upstream operators require WATCH_NAMESPACE.
+bool watches_namespace(const Value& container, std::string_view own_namespace, std::string_view namespace_) {
+  for (const Value& variable : items(at(container, "env"))) {
+    if (variable.text_at("name") != "WATCH_NAMESPACE") continue;
+    if (at(variable, {"valueFrom", "fieldRef"}).text_at("fieldPath") == "metadata.namespace") return own_namespace == namespace_;
+    const auto is_watched = [&](std::string_view name) { return trim(name) == namespace_; };
+    return trim(variable.text_at("value")).empty() || std::ranges::any_of(split(variable.text_at("value"), ','), is_watched);
+  }
+  return false;
+}
+
+bool is_member_uid(const ResourceGroup& group, std::string_view uid) {
+  return std::ranges::any_of(group, [&](const GroupMember& member) { return metadata_text(member.resource, "uid") == uid; });
+}
+
+}  // namespace
+
+std::string upstream_operator(const Value& resource, const std::vector<ComparedObject>& deployments) {
+  const std::string kind = lower_case(resource.text_at("kind"));
+  const std::string image = concat({"/", kind.substr(0, kind.rfind("cluster")), "-operator"});
+  for (const ComparedObject& deployment : deployments) {
+    if (integer_at(deployment.tree, {"spec", "replicas"}) + integer_at(deployment.tree, {"status", "replicas"}) == 0) continue;
+    for (const Value& container : items(at(deployment.tree, {"spec", "template", "spec", "containers"}))) {
+      if (("/" + parse_image(std::string(container.text_at("image"))).repository).ends_with(image) &&
+          watches_namespace(container, deployment.namespace_, metadata_text(resource, "namespace"))) {
+        return deployment.namespace_ + "/" + deployment.name;
+      }
+    }
+  }
+  return {};
+}
+
+bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedObject>& objects) {
+  for (const GroupMember& member : group) {
+    const Value& resource = member.resource;
+    if (has_upstream_finalizer(resource) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource))) return true;
+    for (const ComparedObject& workload : objects) {
+      const ClusterName cluster = cluster_of(workload);
+      const bool is_hardened =
+          at(workload.tree, {"spec", "template", "metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
+      if (is_workload(workload) && !is_hardened && cluster.kind == resource.text_at("kind") &&
+          cluster.name == metadata_text(resource, "name"))
+        return true;
+    }
+  }
+  return false;
+}
+
+std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  const ObjectIndex index(live);
+  std::string conflict;
+  for (ComparedObject& object : rendered) {
+    if (object.namespace_.empty() || is_data(object)) continue;
+    Value owner = reference_to(object.node->origin->root);
+    owner.erase("namespace");
+    owner.set("controller", true);
+    owner.set("blockOwnerDeletion", true);
+    const ComparedObject* same = index.find(object);
+    Value::List owners = same == nullptr ? Value::List() : items(at(same->tree, {"metadata", "ownerReferences"}));
+    const auto* const controller =
+        std::ranges::find(std::as_const(owners), Value(true), [](const Value& one) { return at(one, "controller"); });
+    if (controller == std::as_const(owners).end()) {
+      erase_if(owners, [&](const Value& one) { return one.text_at("uid") == owner.text_at("uid"); });
+      owners.push_back(std::move(owner));
+    } else if (controller->text_at("uid") != owner.text_at("uid")) {
+      // Several ZookeeperClusters can name the same ServiceAccount. It stays as the first one created it.
+      if (object.kind == "ServiceAccount") {
+        Value shared = same->tree;
+        strip_server_fields(shared, object.tree);
+        object.tree = std::move(shared);
+      } else if (conflict.empty()) {
+        conflict = concat({object.kind, "/", object.name, " belongs to ", controller->text_at("kind"), "/", controller->text_at("name"),
+                           " with UID ", controller->text_at("uid")});
+      }
+    }
+    object.tree.find("metadata")->set("ownerReferences", std::move(owners));
+  }
+  return conflict;
+}
+
+// Bookies cannot start with their volumes after their metadata is deleted, so they follow their PravegaCluster.
+bool deletes_data(const ResourceGroup& group, std::size_t index) {
+  const Value& resource = group[index].resource;
+  if (annotation(resource, "delete-data") == "true" || at(resource, {"spec", "persistence"}).text_at("reclaimPolicy") == "Delete")
+    return true;
+  return resource.text_at("kind") == "BookkeeperCluster" && std::ranges::any_of(group, [&](const GroupMember& other) {
+           return std::ranges::count(other.dependencies, index) > 0 && annotation(other.resource, "delete-data") == "true";
+         });
+}
+
+std::string deletion_obstacle(const ResourceGroup& group) {
+  for (std::size_t i = 0; i < group.size(); ++i) {
+    for (const std::size_t other : group[i].dependencies) {
+      const Value& client = group[i].resource;
+      const Value& server = group[other].resource;
+      if (!is_being_deleted(client) && is_being_deleted(server) && (deletes_data(group, i) || deletes_data(group, other))) {
+        return concat({resource_title(client), " still uses ", resource_title(server), ", so no data is deleted yet. To continue, delete ",
+                       resource_title(client), " too"});
+      }
+      if (is_being_deleted(client) && !is_being_deleted(server) && deletes_data(group, i) &&
+          server.text_at("kind") == "BookkeeperCluster") {
+        return concat({"The metadata of ", resource_title(client), " cannot be deleted while its bookies run. To continue, delete ",
+                       resource_title(server), " too"});
+      }
+    }
+  }
+  return {};
+}
+
+Value::List release_claims(const ResourceGroup& group, const std::vector<ComparedObject>& claims) {
+  Value::List out;
+  for (const ComparedObject& claim : claims) {
+    const Value::List& owners = items(at(claim.tree, {"metadata", "ownerReferences"}));
+    Value::List others = owners;
+    erase_if(others, [&](const Value& owner) { return is_member_uid(group, owner.text_at("uid")); });
+    if (claim.kind == "PersistentVolumeClaim" && others.size() < owners.size())
+      out.push_back(metadata_write(claim.tree, "ownerReferences", std::move(others)));
+  }
+  return out;
+}
+
+// Every member has the finalizer, because the removal of the metadata needs ZooKeeper even if ZooKeeper keeps its own data. Clients come
+// first, because they cannot be rendered without their servers.
+Value::List finalizer_writes(const ResourceGroup& group, bool of_deleted_members) {
+  bool is_needed = false;
+  for (std::size_t i = 0; i < group.size(); ++i) is_needed = is_needed || (!of_deleted_members && deletes_data(group, i));
+  Value::List out;
+  for (std::size_t i = group.size(); i-- > 0;) {
+    const Value& resource = group[i].resource;
+    if (is_being_deleted(resource) != of_deleted_members) continue;
+    if (!has_upstream_finalizer(resource) && has_data_finalizer(resource) == is_needed) continue;
+    Value::List names = items(at(resource, {"metadata", "finalizers"}));
+    erase_if(names, [](const Value& name) {
+      return !name.is_string() || name.string() == kDataFinalizer || name.string().starts_with(kOperatorFinalizer);
+    });
+    if (is_needed) names.push_back(kDataFinalizer);
+    out.push_back(metadata_write(resource, "finalizers", std::move(names)));
+  }
+  return out;
+}
+
+}  // namespace pvg::reconcile

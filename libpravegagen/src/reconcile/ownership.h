@@ -1,0 +1,35 @@
+// Decides which program owns the resources of a group and their objects, and what happens to the data when a resource is deleted.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "compare/object_difference.h"
+#include "reconcile/resource_groups.h"
+
+namespace pvg::reconcile {
+
+// Returns "NAMESPACE/NAME" of a running upstream operator that watches the resource, or an empty string.
+[[nodiscard]] std::string upstream_operator(const Value& resource, const std::vector<ComparedObject>& deployments);
+
+// Returns whether a resource has the finalizer, the status or the workloads of an upstream operator.
+[[nodiscard]] bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedObject>& objects);
+
+// Makes each resource the owner of its rendered objects, so that Kubernetes deletes them with it. Volumes get no owner. Returns a
+// description of a live object that another owner controls, or an empty string.
+[[nodiscard]] std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
+
+// Returns whether the user has asked to delete the data together with this member.
+[[nodiscard]] bool deletes_data(const ResourceGroup& group, std::size_t index);
+
+// Returns the reason why the deletion of the members that are being deleted cannot start yet, or an empty string.
+[[nodiscard]] std::string deletion_obstacle(const ResourceGroup& group);
+
+// Returns the patches that remove the group's resources from the owners of the PVCs. The upstream operators set such owners.
+[[nodiscard]] Value::List release_claims(const ResourceGroup& group, const std::vector<ComparedObject>& claims);
+
+// Returns the patches that replace the upstream finalizers with ours, or with none. They change either the members that are being deleted
+// or the other ones.
+[[nodiscard]] Value::List finalizer_writes(const ResourceGroup& group, bool of_deleted_members);
+
+}  // namespace pvg::reconcile

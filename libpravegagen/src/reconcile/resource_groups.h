@@ -1,0 +1,42 @@
+// The custom resources of a namespace, in groups that must be rendered together, and the requests that users make through their metadata.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "resources/resource.h"
+#include "value/value.h"
+
+namespace pvg::reconcile {
+
+inline constexpr std::string_view kAnnotationPrefix = "pravegagen.io/";
+inline constexpr std::string_view kDataFinalizer = "pravegagen.io/delete-data";
+
+struct GroupMember {
+  Value resource;
+  std::vector<std::size_t> dependencies = {};  // The indexes of the members that this one connects to.
+};
+
+// ZookeeperClusters come first, then BookkeeperClusters, then PravegaClusters.
+using ResourceGroup = std::vector<GroupMember>;
+
+// Invalid resources are grouped too, as far as their addresses can be read.
+[[nodiscard]] std::vector<ResourceGroup> resource_groups(const std::vector<Value>& resources);
+
+[[nodiscard]] std::string resource_title(const Value& resource);  // "ZookeeperCluster/zk"
+
+// Returns the annotation pravegagen.io/NAME.
+[[nodiscard]] std::string_view annotation(const Value& resource, std::string_view name);
+
+// Returns the comma-separated values of that annotation on all members.
+[[nodiscard]] std::vector<std::string> annotation_values(const ResourceGroup& group, std::string_view name);
+
+[[nodiscard]] bool has_upstream_finalizer(const Value& resource);
+[[nodiscard]] bool has_data_finalizer(const Value& resource);
+
+// Returns the resource as a user would write it, without the fields that only an operator acts on.
+[[nodiscard]] Value input_document(const Value& resource);
+
+}  // namespace pvg::reconcile

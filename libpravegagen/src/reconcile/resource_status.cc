@@ -1,0 +1,115 @@
+#include "reconcile/resource_status.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "program/metadata.h"
+#include "reconcile/conditions.h"
+#include "resources/object_names.h"
+#include "status/cluster_status.h"
+#include "status/cluster_status_text.h"
+#include "text/trim.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+ClusterStatus health_of(const Value& resource, const std::vector<ComparedObject>& live) {
+  const ClusterName cluster{std::string(resource.text_at("kind")), {}, std::string(metadata_text(resource, "name"))};
+  const std::string_view namespace_ = metadata_text(resource, "namespace");
+  // The resource itself is among the objects, so that the cluster has a status before it has workloads.
+  ObservedObjects objects;
+  objects[""].cluster = cluster;
+  for (const ComparedObject& object : live) {
+    if (!namespace_.empty() && object.namespace_ != namespace_) continue;
+    std::optional<ObservedObject> observed = observed_object(object);
+    if (!observed || observed->cluster.kind != cluster.kind || observed->cluster.name != cluster.name) continue;
+    observed->cluster = cluster;
+    objects.emplace(object_key(object), std::move(*observed));
+  }
+  return std::move(cluster_statuses(objects, {}).front());
+}
+
+std::int64_t timeout_minutes(const Value& resource) {
+  constexpr std::int64_t kDefault = 10;
+  const std::int64_t minutes =
+      std::max(integer_at(resource, {"spec", "upgradeTimeout"}), integer_at(resource, {"spec", "pravega", "rollbackTimeout"}));
+  return minutes > 0 ? minutes : kDefault;
+}
+
+// Pods often fail to start for a while, for example until an autoscaler has added a node. A rollout is therefore stalled only after the
+// timeout.
+void describe_step(const NextStep& step, const Value& resource, ClusterStatus& health) {
+  const auto affects_it = [&](const std::string& component) { return affects(component, resource); };
+  if (step.state == State::done || (!step.components.empty() && std::ranges::none_of(step.components, affects_it))) return;
+  const bool is_current = step.components.empty() || affects_it(step.components.front());
+  const std::string_view title = step.action.text_at("title");
+  const Condition pods = health.conditions.back();
+  bool is_stalled = step.state == State::blocked && step.reason != "Paused";
+  std::string reason = is_current || is_stalled ? step.reason : "Waiting";
+  std::string message = is_current ? std::string(title) : concat({"Waiting for this stage of a linked resource: ", title});
+  // A message for every write would cause twice as many writes.
+  if (step.state != State::write || step.reason == "WriteFailed") message += (message.empty() ? "" : ". ") + step.message;
+  if (step.state == State::wait && is_current) {
+    if (pods.holds) message += ". " + pods.message;
+    is_stalled = step.waited_seconds >= timeout_minutes(resource) * 60;
+    if (is_stalled) reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
+  }
+  // A cluster that only waits for an approval runs what its resource specifies.
+  if (step.reason != "ApprovalRequired") health.conditions[0] = {"Ready", false, reason, message};
+  health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
+  health.conditions[2] = is_stalled ? Condition{"Stalled", true, reason, message} : Condition{"Stalled"};
+}
+
+// These have the form that zookeeper-operator reports.
+void add_endpoints(const Value& resource, const std::vector<ComparedObject>& live, Value& status) {
+  const std::string name = names::zookeeper_client(std::string(metadata_text(resource, "name")));
+  const std::string_view namespace_ = metadata_text(resource, "namespace");
+  for (const ComparedObject& service : live) {
+    if (service.kind != "Service" || service.name != name || (!namespace_.empty() && service.namespace_ != namespace_)) continue;
+    const Value::List& ports = items(at(service.tree, {"spec", "ports"}));
+    const std::string port = ports.empty() ? "" : ":" + std::to_string(integer_at(ports.front(), {"port"}));
+    status.set("internalClientEndpoint", concat({at(service.tree, "spec").text_at("clusterIP"), port}));
+    status.set("externalClientEndpoint", "N/A");
+    for (const Value& ingress : items(at(service.tree, {"status", "loadBalancer", "ingress"}))) {
+      status.set("externalClientEndpoint", concat({ingress.text_at(ingress.find("ip") == nullptr ? "hostname" : "ip"), port}));
+    }
+  }
+}
+
+}  // namespace
+
+bool has_our_status(const Value& resource) { return !condition_of(resource, "Reconciling").is_null(); }
+
+bool affects(std::string_view component, const Value& resource) {
+  return component.empty() || resource.text_at("kind") == (component == component_text(Component::zookeeper) ? "ZookeeperCluster"
+                                                           : component == component_text(Component::bookie)  ? "BookkeeperCluster"
+                                                                                                             : "PravegaCluster");
+}
+
+Value resource_status(const Value& resource, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
+  ClusterStatus health = health_of(resource, live);
+  describe_step(step, resource, health);
+  health.own_conditions.insert(health.own_conditions.end(), health.conditions.begin(), health.conditions.end());
+  Value status = operator_status(health);
+  erase_if(status.find("members")->members(), [](const Member& member) { return member.value.is_null(); });
+  for (Value& one : status.find("conditions")->items()) {
+    const Value& old = condition_of(resource, one.text_at("type"));
+    const std::string_view time = old.text_at("status") == one.text_at("status") ? old.text_at("lastTransitionTime") : "";
+    if (!time.empty() || !now.empty()) one.set("lastTransitionTime", time.empty() ? now : time);
+  }
+  if (const std::int64_t generation = integer_at(resource, {"metadata", "generation"})) status.set("observedGeneration", generation);
+  if (resource.text_at("kind") == "ZookeeperCluster") {
+    add_endpoints(resource, live, status);
+    return status;
+  }
+  Value::List history = items(at(resource, {"status", "versionHistory"}));
+  const Value& version = at(status, "currentVersion");
+  if (!version.is_null() && (history.empty() || !(history.back() == version))) history.push_back(version);
+  if (!history.empty()) status.set("versionHistory", std::move(history));
+  return status;
+}
+
+}  // namespace pvg::reconcile

@@ -1,0 +1,429 @@
+"""run.py DRIVER [--all] [TEST...]: drives a cluster in memory with the actions `next` and `reconcile`. --all kills after every write."""
+
+import copy
+import datetime
+import json
+import pathlib
+import subprocess
+import sys
+import unittest
+
+import jsonschema
+import yaml
+from memory_cluster import ApiError, MemoryCluster
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+DRIVER = subprocess.Popen([sys.argv.pop(1)], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+EVERY_WRITE = "--all" in sys.argv
+ZK, BK, PV = ("ZookeeperCluster", "zk"), ("BookkeeperCluster", "bk"), ("PravegaCluster", "pravega")
+API_VERSIONS = {ZK[0]: "zookeeper.pravega.io/v1beta1", BK[0]: "bookkeeper.pravega.io/v1alpha1", PV[0]: "pravega.pravega.io/v1beta1"}
+RECORDING = ROOT / "tests/parity/cases/stack-zk-bk-pravega"
+SCHEMAS = {f"file:///{name}": json.loads((ROOT / "docs" / name).read_text()) for name in ("results.schema.json", "plan.schema.json")}
+
+
+class InvalidError(Exception):
+    pass
+
+
+def call(action, inputs, live, **options):
+    texts = {"inputs": {f"input-{i}": text.encode() for i, text in enumerate(inputs)}, "live": {name: text.encode() for name, text in live.items()}}
+    head = {field: [{"name": name, "size": len(text)} for name, text in named.items()] for field, named in texts.items() if named}
+    request = b"".join([json.dumps({"action": action, "options": options, **head}).encode(), b"\n", *texts["inputs"].values(), *texts["live"].values()])
+    DRIVER.stdin.write(b"%d\n%s" % (len(request), request))
+    DRIVER.stdin.flush()
+    line, _, output = DRIVER.stdout.read(int(DRIVER.stdout.readline())).partition(b"\n")
+    if json.loads(line)["status"]:
+        raise InvalidError([one["message"] for one in json.loads(line)["diagnostics"]])
+    return json.loads(output)
+
+
+def check_schema(action, output):
+    resolver = jsonschema.RefResolver("", {}, store=SCHEMAS)
+    jsonschema.Draft202012Validator({"$ref": f"file:///results.schema.json#/properties/{action}"}, resolver=resolver).validate(output)
+
+
+def resource(key, **spec):
+    return {"apiVersion": API_VERSIONS[key[0]], "kind": key[0], "metadata": {"name": key[1], "namespace": "default"}, "spec": spec}
+
+
+class LoopTest(unittest.TestCase):
+    def setUp(self):
+        self.cluster = MemoryCluster()
+        self.progress = {}
+        self.writes = []
+
+    def answered(self, action, inputs, **options):
+        live = dict(self.progress)
+        while "reads" in (output := call(action, inputs, live, **options)):
+            live |= {read["id"]: json.dumps(self.cluster.read(read)) for read in output["reads"]}
+        return output
+
+    def perform(self, step, key):
+        for write in step.get("writes", []):
+            self.cluster.write(write)
+            self.writes.append(write)
+        self.progress[key] = step.get("progress", "")
+
+    def add_upstream_cluster(self):
+        """Creates the objects that the upstream operators were recorded to create, and returns their resources."""
+        resources = list(yaml.safe_load_all((RECORDING / "input.yaml").read_text()))
+        for one in resources:
+            self.cluster.store({**one, "metadata": {**one["metadata"], "finalizers": ["cleanUpZookeeper"]}})
+        for obj in json.loads((RECORDING / "expected.json").read_text())["items"]:
+            owner = next(one for one in resources if obj["metadata"]["name"].startswith(one["metadata"]["name"]))
+            uid = self.cluster.get(owner["kind"], owner["metadata"]["name"])["metadata"]["uid"]
+            reference = {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": owner["metadata"]["name"], "uid": uid, "controller": True,
+                         "blockOwnerDeletion": True}
+            obj["metadata"]["ownerReferences"] = [reference]
+            for claim in obj.get("spec", {}).get("volumeClaimTemplates") or []:
+                if owner["kind"] == ZK[0]:
+                    claim["metadata"]["labels"]["uid"] = uid
+                    obj["metadata"]["labels"]["owner-rv"] = "7"
+                else:
+                    claim["metadata"]["ownerReferences"] = [reference]
+            self.cluster.store(obj)
+        for _ in range(3):
+            self.cluster.tick()
+        return resources
+
+
+class NextTest(LoopTest):
+    def converge(self, inputs, **options):
+        for _ in range(400):
+            step = self.answered("next", inputs, namespace="default", **options)
+            self.perform(step, "progress")
+            if step["state"] in ("done", "blocked"):
+                return step
+            self.cluster.tick()
+        return self.fail(f"the loop does not end: {step['message']}")
+
+    def test_gallery_converges_and_then_writes_nothing(self):
+        files = sorted((ROOT / "examples/gallery").glob("*.yaml"))
+        self.assertGreater(len(files), 10)
+        for path in files:
+            with self.subTest(path.name):
+                self.setUp()
+                self.assertEqual(self.converge([path.read_text()])["state"], "done")
+                self.progress, self.writes = {}, []
+                step = self.converge([path.read_text()])
+                self.assertEqual((step["state"], step["origin"], self.writes), ("done", "pravegagen", []))
+                self.assertIn({"type": "Ready", "status": "True"}, step["statuses"][0]["status"]["conditions"])
+
+    def test_first_step(self):
+        step = self.answered("next", [json.dumps(resource(ZK))])
+        self.assertEqual((step["state"], step["origin"]), ("write", "none"))
+        check_schema("next", step)
+
+    def test_incomplete_answers_are_not_a_first_installation(self):
+        inputs = [json.dumps(resource(ZK))]
+        reads = call("next", inputs, {})["reads"]
+        live = {read["id"]: json.dumps(self.cluster.read(read)) for read in reads[1:]}
+        self.assertEqual(call("next", inputs, live), {"state": "read", "reads": reads[:1]})
+        for code, state in ((403, "blocked"), (404, "wait"), (500, "wait")):
+            step = call("next", inputs, {**live, reads[0]["id"]: json.dumps({"kind": "Status", "code": code, "message": "no"})})
+            self.assertEqual(step, {"state": state, "message": "cannot read StatefulSet objects: no"})
+        self.assertRaisesRegex(InvalidError, "is empty", call, "next", inputs, {**live, reads[0]["id"]: ""})
+
+    def test_upstream_cluster(self):
+        inputs = [json.dumps(one) for one in self.add_upstream_cluster()]
+        step = self.converge(inputs, mode="operator")
+        self.assertEqual((step["state"], step["origin"], self.writes), ("done", "upstream", []))
+        live = {"live": json.dumps({"kind": "List", "items": [obj for obj in self.cluster.objects.values() if obj["kind"] not in API_VERSIONS]})}
+        self.assertEqual(self.answered("next", inputs)["plan"], call("plan", inputs, live, output="json"))
+
+    def test_requested_restart_happens_once(self):
+        inputs = [json.dumps(resource(ZK))]
+        self.converge(inputs)
+        for is_restarted in (True, False):
+            before = self.cluster.uids("Pod")
+            self.converge(inputs, restart=["zookeeper"])
+            self.assertEqual([before[name] != uid for name, uid in self.cluster.uids("Pod").items()], [is_restarted] * 3)
+
+    def test_change_by_admission_ends_the_loop(self):
+        def add_label(obj):
+            obj["metadata"].setdefault("labels", {})["team"] = "streams"
+            return obj
+
+        self.cluster.admit = add_label
+        self.assertRegex(self.converge([json.dumps(resource(ZK))])["message"], "differs in metadata.labels")
+
+
+class KilledError(Exception):
+    pass
+
+
+class OperatorTest(LoopTest):
+    def setUp(self):
+        super().setUp()
+        self.time = datetime.datetime(2028, 2, 28, 23, 58, tzinfo=datetime.UTC)
+        self.options = {}
+        self.events = []
+        self.kill_after = None
+
+    def perform(self, step, key):
+        for write in step.get("writes", []):
+            self.assertFalse(write["object"]["kind"] in API_VERSIONS and "spec" in write["body"], "the operator has written a spec")
+            self.check_claim_deletion(write)
+            super().perform({"writes": [write]}, "unused")
+            if len(self.writes) == self.kill_after:
+                self.progress = {}
+                raise KilledError
+        self.progress[key] = step.get("progress", "")
+        self.events += step.get("events", [])
+
+    def check_claim_deletion(self, write):
+        pod = write["object"]["name"].partition("-")[2]
+        if write["verb"] == "delete" and write["object"]["kind"] == "PersistentVolumeClaim" and pod.startswith("bk-bookie"):
+            is_teardown = "deletionTimestamp" in self.cluster.get(*BK)["metadata"]
+            self.assertTrue(is_teardown or {f"{pod}-decommission", f"{pod}-check"} & set(self.cluster.completed_jobs), pod)
+
+    def step(self):
+        self.time += datetime.timedelta(seconds=10)
+        output = self.answered("reconcile", [], namespace="default", now=f"{self.time:%Y-%m-%dT%H:%M:%SZ}", **self.options)
+        for step in output.get("steps", []):
+            try:
+                self.perform(step, f"progress/{step['id']}")
+            except (KilledError, ApiError):
+                step["state"] = "write"
+        self.cluster.tick()
+        for workload in self.cluster.all("StatefulSet"):
+            down = [pod for pod in self.cluster.pods_of(workload) if "deletionTimestamp" in pod["metadata"]]
+            self.assertLessEqual(len(down), max(1, len(self.cluster.pods_of(workload)) - workload["spec"]["replicas"]))
+        return output
+
+    def run_until(self, is_reached):
+        for _ in range(400):
+            if is_reached(steps := self.step().get("steps", [])):
+                return steps
+        return self.fail(f"the loop does not end: {[step.get('message') for step in steps]}")
+
+    def settle(self):
+        return self.run_until(lambda steps: all(step["state"] in ("done", "blocked") and "writes" not in step for step in steps))
+
+    def install(self, *resources):
+        for one in resources or (resource(ZK), resource(BK, replicas=5), resource(PV, version="0.12.0")):
+            self.cluster.store(one)
+        self.settle()
+        self.writes = []
+
+    def condition(self, key, name):
+        return next(one for one in self.cluster.get(*key)["status"]["conditions"] if one["type"] == name)
+
+    def assert_ready(self, *keys):
+        for key in keys or (ZK, BK, PV):
+            self.assertEqual(self.condition(key, "Ready")["status"], "True", self.condition(key, "Ready"))
+            self.assertEqual(self.cluster.get(*key)["status"]["observedGeneration"], self.cluster.get(*key)["metadata"]["generation"])
+
+    def annotate(self, key, name, value):
+        self.cluster.patch(*key, {"metadata": {"annotations": {f"pravegagen.io/{name}": value}}})
+
+    def restarted_pods(self, change):
+        before = self.cluster.uids("Pod")
+        change()
+        self.settle()
+        return sorted(name for name, uid in self.cluster.uids("Pod").items() if before.get(name, uid) != uid)
+
+    def with_kills(self, change, check, stride=3):
+        """Makes the change once without a failure, and then with the operator killed after some of its writes."""
+        start = copy.deepcopy(self.cluster.objects)
+        kills = [None]
+        for self.kill_after in kills:
+            self.cluster.objects, self.cluster.completed_jobs, self.progress, self.writes = copy.deepcopy(start), [], {}, []
+            change()
+            self.settle()
+            check()
+            kills += range(1, len(self.writes), 1 if EVERY_WRITE else stride) if self.kill_after is None else []
+
+    def test_installation(self):
+        for one in (resource(ZK), resource(BK)):
+            self.cluster.store(one)
+        check_schema("reconcile", self.step())
+        self.assertEqual((self.condition(BK, "Ready")["reason"], self.cluster.all("StatefulSet")), ("WaitingForPravegaCluster", []))
+        self.cluster.store(resource(PV))
+        self.run_until(lambda _: self.condition(PV, "Ready")["status"] == "True")
+        self.assertEqual(self.cluster.completed_jobs[-1], "pravega-stream-check")
+        self.assert_ready()
+        self.assertEqual(self.cluster.get(*ZK)["status"]["internalClientEndpoint"], "10.96.0.1:2181")
+        self.progress = {}
+        self.assertEqual(self.step(), {"steps": [{"id": "ZookeeperCluster/zk", "state": "done", "origin": "pravegagen"}]})
+
+    def test_bookie_scale_down(self):
+        def check():
+            self.assert_ready()
+            self.assertFalse([name for name in self.cluster.uids("PersistentVolumeClaim") if name.endswith("bookie-4")])
+
+        self.install()
+        self.with_kills(lambda: self.cluster.patch(*BK, {"spec": {"replicas": 4}}), check)
+
+    def test_failed_job_keeps_the_volumes(self):
+        self.install()
+        claims = self.cluster.uids("PersistentVolumeClaim")
+        self.cluster.failing_jobs = ("decommission",)
+        self.cluster.patch(*BK, {"spec": {"replicas": 4}})
+        self.settle()
+        self.assertEqual((self.condition(BK, "Stalled")["reason"], self.cluster.uids("PersistentVolumeClaim")), ("JobFailed", claims))
+        self.cluster.failing_jobs = ()
+        self.cluster.delete("Job", "bk-bookie-4-decommission")
+        self.cluster.tick()
+        self.settle()
+        self.assert_ready()
+
+    def test_zookeeper_resizes_in_both_modes(self):
+        for mode in ("hardened", "operator"):
+            self.setUp()
+            self.options = {"set": [f"RenderConfig.spec.mode={mode}"]}
+            self.install(resource(ZK))
+            for replicas in (5, 3):
+                self.cluster.patch(*ZK, {"spec": {"replicas": replicas}})
+                self.settle()
+                self.assert_ready(ZK)
+                self.assertEqual((len(self.cluster.all("Pod")), len(self.cluster.all("PersistentVolumeClaim"))), (replicas, replicas))
+
+    def test_failed_upgrade_and_rollback(self):
+        self.install()
+        others = {name: uid for name, uid in self.cluster.uids("Pod").items() if "segment-store" not in name}
+        self.cluster.patch(*PV, {"spec": {"version": "0.13.0", "pravega": {"image": {"repository": "missing/pravega"}, "rollbackTimeout": 3}}})
+        started = self.time
+        self.run_until(lambda _: self.condition(PV, "Stalled")["status"] == "True")
+        self.assertTrue(180 <= (self.time - started).total_seconds() < 420, self.time - started)
+        self.assertRegex(str(self.condition(PV, "Stalled")), "ImagePullBackOff.*Pod/pravega-pravega-segment-store")
+        self.assert_ready(ZK, BK)
+        self.cluster.patch(*PV, {"spec": {"version": "0.12.0", "pravega": None}})
+        self.settle()
+        self.assert_ready()
+        self.assertLessEqual(others.items(), self.cluster.uids("Pod").items())
+
+    def test_data_loss_is_never_planned(self):
+        self.install()
+        self.cluster.patch(*BK, {"spec": {"options": {"ledgerDirectories": "/other"}}})
+        self.settle()
+        self.assertIn(self.condition(BK, "Stalled")["reason"], ("DataLoss", "Forbidden"))
+        self.assertEqual({write.get("subresource") for write in self.writes}, {"status"})
+
+    def test_new_defaults_need_approval(self):
+        self.install(resource(ZK))
+        template = {"spec": {"template": {"metadata": {"annotations": {"old": "default"}}}}}
+        self.restarted_pods(lambda: self.cluster.patch("StatefulSet", "zk", template))
+        for _ in range(12):
+            self.step()
+        stalled = self.condition(ZK, "Stalled")
+        self.assertEqual(stalled["reason"], "ApprovalRequired")
+        self.assertEqual(self.restarted_pods(lambda: self.annotate(ZK, "approve", "another")), [])
+        self.assertEqual(len(self.restarted_pods(lambda: self.annotate(ZK, "approve", stalled["message"].rpartition("=")[2]))), 3)
+        self.assert_ready(ZK)
+
+    def test_pause(self):
+        self.install(resource(ZK))
+        self.annotate(ZK, "paused", "true")
+        self.cluster.patch(*ZK, {"spec": {"replicas": 5}})
+        self.settle()
+        self.assertEqual({write.get("subresource") for write in self.writes}, {"status"})
+        self.assertRegex(self.condition(ZK, "Reconciling")["message"], "from 3 to 5.*paused")
+
+    def test_restarts(self):
+        for name in ("users", "keys"):
+            self.cluster.store({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}, "data": {"a": "YQ=="}})
+        authentication = {"enabled": True, "passwordAuthSecret": "users", "controllerTokenSecret": "keys", "segmentStoreTokenSecret": "keys"}
+        self.install(resource(ZK), resource(BK), resource(PV, authentication=authentication))
+        pods = sorted(self.cluster.uids("Pod"))
+        for prefix, change in (("bk", lambda: self.annotate(BK, "restart", "true")), ("bk", lambda: self.annotate(BK, "restart", "true")),
+                               ("zk", lambda: self.cluster.patch(*ZK, {"spec": {"triggerRollingRestart": True}})),
+                               ("pravega", lambda: self.cluster.patch("Secret", "users", {"data": {"a": "Yg=="}}))):
+            self.assertEqual(self.restarted_pods(change), [name for name in pods if name.startswith(prefix)])
+            self.assertEqual(self.restarted_pods(self.progress.clear), [])
+            self.assert_ready()
+
+    def test_replacement(self):
+        def lose_volume():
+            self.cluster.get("PersistentVolumeClaim", "journal-bk-bookie-2")["status"]["phase"] = "Lost"
+            self.annotate(BK, "replace", "bk-bookie-2")
+
+        def check():
+            self.assert_ready()
+            changed = {name for name, uid in self.cluster.uids("PersistentVolumeClaim").items() if claims[name] != uid}
+            self.assertIn("journal-bk-bookie-2", changed)
+            self.assertTrue(all(name.endswith("bookie-2") for name in changed))
+            self.assertIn("bk-bookie-2-recover", self.cluster.completed_jobs)
+            self.assertFalse(self.cluster.get(*BK)["metadata"]["annotations"])
+
+        self.install()
+        claims = self.cluster.uids("PersistentVolumeClaim")
+        self.with_kills(lose_volume, check)
+
+    def test_invalid_resource_blocks_only_its_group(self):
+        self.install(resource(("ZookeeperCluster", "bad"), replicas="many"), resource(ZK))
+        self.assert_ready(ZK)
+        self.assertRegex(self.condition(("ZookeeperCluster", "bad"), "Stalled")["message"], "ZookeeperCluster/bad: spec.replicas: ")
+        self.assertEqual([event["reason"] for event in self.events if event["type"] == "Warning"][0], "InvalidSpec")
+
+    def test_shared_service_account(self):
+        self.install(*(resource(("ZookeeperCluster", name), pod={"serviceAccountName": "zookeeper"}) for name in ("zk", "other")))
+        self.assert_ready(ZK, ("ZookeeperCluster", "other"))
+        self.assertEqual([step.get("message") for step in self.settle()], [None, None])
+
+    def test_adoption(self):
+        keys = [(one["kind"], one["metadata"]["name"]) for one in self.add_upstream_cluster()]
+        container = {"name": "operator", "image": "pravega/zookeeper-operator:0.2.15", "env": [{"name": "WATCH_NAMESPACE"}]}
+        self.cluster.store({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "old", "namespace": "default"},
+                            "spec": {"template": {"metadata": {"labels": {}}, "spec": {"containers": [container]}}}})
+        self.settle()
+        self.assertEqual((self.writes, self.events[0]["reason"]), ([], "UpstreamOperatorRunning"))
+        claims = self.cluster.uids("PersistentVolumeClaim")
+        self.assertEqual(self.restarted_pods(lambda: self.cluster.delete("Deployment", "old") or self.cluster.tick()), [])
+        self.assert_ready(*keys)
+        self.assertEqual({write["object"]["kind"] for write in self.writes}, {"PersistentVolumeClaim", *API_VERSIONS})
+        for key in keys:
+            self.cluster.delete(*key)
+        for _ in range(4):
+            self.step()
+        self.assertEqual((self.cluster.all("Pod"), self.cluster.uids("PersistentVolumeClaim")), ([], claims))
+
+    def test_move_to_hardened_mode(self):
+        self.options = {"set": ["RenderConfig.spec.mode=operator"]}
+        self.install(resource(ZK))
+        self.options = {}
+        self.assertEqual(self.restarted_pods(lambda: self.annotate(ZK, "mode", "hardened")), [])
+        self.assertIn("PVG1913", self.condition(ZK, "Stalled")["message"])
+        user = {"spec": {"pod": {"securityContext": {"runAsUser": 1000}}}}
+        self.assertEqual(len(self.restarted_pods(lambda: self.cluster.patch(*ZK, user))), 3)
+        self.assertEqual(self.restarted_pods(lambda: self.annotate(ZK, "mode", None)), [])
+        self.assert_ready(ZK)
+        self.assertEqual(self.cluster.get(*ZK)["status"]["pravegagen"]["mode"], "hardened")
+
+    def test_deletion_with_data(self):
+        def delete_all():
+            self.cluster.delete(*ZK)
+            self.settle()
+            self.assertEqual(self.condition(ZK, "Stalled")["reason"], "DeletionBlocked")
+            self.cluster.delete(*BK)
+            self.cluster.delete(*PV)
+
+        def check():
+            self.step()
+            self.assertEqual(list(self.cluster.objects), [])
+            self.assertIn("pravega-metadata-removal", self.cluster.completed_jobs)
+
+        self.install()
+        for key in (ZK, PV):
+            self.annotate(key, "delete-data", "true")
+        self.settle()
+        self.with_kills(delete_all, check, stride=17)
+
+    def test_terminating_namespace_is_released(self):
+        self.install(resource(ZK, persistence={"reclaimPolicy": "Delete"}))
+        self.assertEqual(self.cluster.get(*ZK)["metadata"]["finalizers"], ["pravegagen.io/delete-data"])
+        self.cluster.store({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "finalizers": ["kubernetes"]}})
+        self.cluster.delete("Namespace", "default")
+        self.cluster.delete(*ZK)
+        self.step()
+        self.assertEqual((self.cluster.get(*ZK), len(self.writes)), (None, 1))
+
+    def test_bad_requests(self):
+        self.assertRaisesRegex(InvalidError, "expected a time", call, "reconcile", [], {}, namespace="default", now="today")
+        self.assertRaisesRegex(InvalidError, "requires a namespace", call, "reconcile", [], {}, now="2026-01-01T00:00:00Z")
+
+
+if __name__ == "__main__":
+    with DRIVER:
+        tests = unittest.main(argv=[word for word in sys.argv if word != "--all"], exit=False)
+    sys.exit(DRIVER.returncode or not tests.result.wasSuccessful())
