@@ -5,7 +5,7 @@ set -euo pipefail
 # shellcheck source=lib.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/lib.sh"
 tests=$(dirname -- "$here")
-debian=(containerd runc containernetworking-plugins nftables libnftables1 libnftnl11)
+debian=(busybox containerd runc containernetworking-plugins nftables libnftables1 libnftnl11)
 
 bin=$("$tests/control-plane/build.sh" kube-apiserver etcd kube-controller-manager kube-scheduler kubectl kubelet kube-proxy coredns | tail -n 1)
 made_of=$(cd -- "$tests" && { cat cluster/{build.sh,unpack.sh}; find images/{pom.xml,files,java,*.py} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
@@ -22,7 +22,7 @@ if [[ ! -d $made ]]; then
   download() { (cd "$fresh/debs" && apt-get download "${debian[@]}" >&2); }
   download 2>/dev/null || { apt-get update --quiet >&2 && download; }
   for deb in "$fresh"/debs/*.deb; do dpkg -x "$deb" "$fresh/tools"; done
-  "$tests/images/archive.py" "$fresh/images.tar" >&2
+  "$tests/images/archive.py" "$fresh/images.tar" "$fresh/tools/bin/busybox" >&2
   "$here/unpack.sh" "$fresh" >&2
   rm -r "$fresh/debs" "$fresh/images.tar"
   mv "$fresh" "$made"

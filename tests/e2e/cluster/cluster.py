@@ -184,7 +184,9 @@ class Stack:
 
     def keeps_out(self, pod: str, address: str) -> None:
         """A pod of the stack does not reach HOST/PORT."""
-        said = self.kubectl("exec", pod, "--", "bash", "-c", f"getent hosts {address.split('/')[0]} && (timeout 5 bash -c '</dev/tcp/{address}' || echo out)")
+        host, port = address.split("/")
+        connect = f"import socket; socket.create_connection((b'{host}', {port}), 5)"
+        said = self.kubectl("exec", pod, "--", "sh", "-c", f'getent hosts {host} && (python3 -c "{connect}" 2>&1 | grep -Eq "timed out|refused" && echo out || true)')
         if not said.endswith("out\n"):
             raise Failed(f"{pod} reaches {address}")
 

@@ -83,6 +83,7 @@ failCgroupV1: false
 failSwapOn: false
 protectKernelDefaults: true
 imageGCHighThresholdPercent: 100
+volumeStatsAggPeriod: 5s # The alert cases run 20 times as fast as real time.
 evictionHard: {memory.available: 100Mi, nodefs.available: 1%, imagefs.available: 1%}
 END
 run containerd containerd --config /run/containerd.toml

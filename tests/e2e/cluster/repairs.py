@@ -7,7 +7,6 @@ import itertools
 import json
 import pathlib
 import shlex
-import subprocess
 from collections.abc import Callable
 from typing import Any
 
@@ -93,9 +92,7 @@ class Repairs(Owner):
             self.stack.serves(200)
 
     def start_sampler(self) -> None:
-        folder = self.cluster.state / "sampler"
-        classpath = Store(print).classpath("bookkeeper")
-        subprocess.run(["javac", "-proc:none", "-cp", classpath, "-d", folder, HERE / "ReplicaSampler.java"], check=True)
+        folder = Store(print).compiled(HERE / "ReplicaSampler.java", "bookkeeper")
         compiled = {file.name: base64.b64encode(file.read_bytes()).decode() for file in folder.iterdir()}
         script = ('exec java -XX:TieredStopAtLevel=1 -Xverify:none -Xmx128m -cp "/sampler:$(cat /opt/classpath)" ReplicaSampler '
                   f"zk://zookeeper-client:2181{LEDGERS}")

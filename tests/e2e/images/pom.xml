@@ -1,11 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Resolves the class paths the suite needs. Nothing is compiled or packaged here:
      each profile stands for one container image (or for the test client), so that the libraries of
-     one never reach another. suite/images.py asks for the class path of each profile in turn. -->
+     one never reach another. image_store.py asks for the class path of each profile in turn. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.pravegagen.tests</groupId>
-  <artifactId>real-pravega</artifactId>
+  <artifactId>images</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
 
@@ -13,6 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <pravega.version>0.13.0</pravega.version>
     <bookkeeper.version>4.14.1</bookkeeper.version>
+    <!-- Pravega's image contains the distribution bookkeeper-all. Apache's contains bookkeeper-server, which has no Codahale provider. -->
+    <bookkeeper.metrics.provider>codahale-metrics-provider</bookkeeper.metrics.provider>
     <!-- Of the image pravega/zookeeper:0.2.15. Not every release of the metrics provider is on Maven Central; these go together. -->
     <zookeeper.version>3.7.1</zookeeper.version>
     <zookeeper.metrics.version>3.6.3</zookeeper.metrics.version>
@@ -106,6 +108,7 @@
       <id>bookkeeper-4.17</id>
       <properties>
         <bookkeeper.version>4.17.3</bookkeeper.version>
+        <bookkeeper.metrics.provider>otel-metrics-provider</bookkeeper.metrics.provider>
       </properties>
     </profile>
     <profile>
@@ -121,7 +124,6 @@
           <artifactId>vertx-http-server</artifactId>
           <version>${bookkeeper.version}</version>
         </dependency>
-        <!-- In the image, which holds the distribution with everything. -->
         <dependency>
           <groupId>org.apache.bookkeeper.stats</groupId>
           <artifactId>prometheus-metrics-provider</artifactId>
@@ -129,7 +131,7 @@
         </dependency>
         <dependency>
           <groupId>org.apache.bookkeeper.stats</groupId>
-          <artifactId>codahale-metrics-provider</artifactId>
+          <artifactId>${bookkeeper.metrics.provider}</artifactId>
           <version>${bookkeeper.version}</version>
         </dependency>
       </dependencies>

@@ -1,13 +1,13 @@
-#!/bin/bash
-# Does what the entry point of the Pravega image does with the environment; README.md has the tables. Left out: mounting
-# NFS in the container.
+#!/bin/sh
+# shellcheck shell=dash
+# Imitates the entry point of pravega/pravega (see README.md), except that it does not mount NFS in the container.
 set -e
 
-property() { if [[ -n $2 ]]; then export JAVA_OPTS="$JAVA_OPTS -D$1=$2"; fi; }
+property() { if [ -n "$2" ]; then export JAVA_OPTS="$JAVA_OPTS -D$1=$2"; fi; }
 
 influx() {
-    local folder=$INFLUX_DB_SECRET_MOUNT_PATH
-    if [[ -f $folder/username && -f $folder/password ]]; then
+    local folder="$INFLUX_DB_SECRET_MOUNT_PATH"
+    if [ -f "$folder/username" ] && [ -f "$folder/password" ]; then
         property metrics.influxDB.connect.credentials.username "$(cat "$folder/username")"
         property metrics.influxDB.connect.credentials.pwd "$(cat "$folder/password")"
     fi
@@ -32,7 +32,7 @@ storage() {
 }
 
 controller() {
-    property controller.metrics.prefix "$HOSTNAME"
+    property controller.metrics.prefix "$(hostname)"
     property controller.zk.connect.uri "$ZK_URL"
     property controller.server.store.host.type Zookeeper
     influx
@@ -41,40 +41,40 @@ controller() {
         -Dconfig.file=/opt/pravega/conf/controller.config.properties
 }
 
-# With access from outside the API server is asked for the address that is published. No answer is an empty one, as in the image.
-asked() { # PATH FILTER
+# Queries the API server. As in the real image, a failed request gives an empty result.
+query() { # PATH FILTER
     local account=/var/run/secrets/kubernetes.io/serviceaccount
     curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" "https://kubernetes.default.svc/api/v1/$1" |
         jq -r "$2 // \"\"" || true
 }
 
 external_address() {
-    [[ $K8_EXTERNAL_ACCESS && -d /var/run/secrets/kubernetes.io ]] || return 0
-    local service=namespaces/$POD_NAMESPACE/services/$POD_NAME node
-    [[ $(asked "$service" .kind) == Service ]] || { echo "there is no external Service"; exit 1; }
-    PUBLISHED_ADDRESS=$(asked "$service" '.metadata.annotations["external-dns.alpha.kubernetes.io/hostname"]')
+    if [ -z "$K8_EXTERNAL_ACCESS" ] || [ ! -d /var/run/secrets/kubernetes.io ]; then return; fi
+    local service="namespaces/$POD_NAMESPACE/services/$POD_NAME" node
+    [ "$(query "$service" .kind)" = Service ] || { echo "there is no external Service"; exit 1; }
+    PUBLISHED_ADDRESS=$(query "$service" '.metadata.annotations["external-dns.alpha.kubernetes.io/hostname"]')
     PUBLISHED_ADDRESS=${PUBLISHED_ADDRESS%.}
     PUBLISHED_PORT=
-    case $(asked "$service" .spec.type) in
+    case $(query "$service" .spec.type) in
     LoadBalancer)
-        while [[ -z $PUBLISHED_ADDRESS || -z $PUBLISHED_PORT ]]; do
-            if [[ -z $PUBLISHED_ADDRESS ]]; then
+        while [ -z "$PUBLISHED_ADDRESS" ] || [ -z "$PUBLISHED_PORT" ]; do
+            if [ -z "$PUBLISHED_ADDRESS" ]; then
                 echo "waiting for the load balancer"
                 sleep 10
-                PUBLISHED_ADDRESS=$(asked "$service" '.status.loadBalancer.ingress[0] | .ip // .hostname')
+                PUBLISHED_ADDRESS=$(query "$service" '.status.loadBalancer.ingress[0] | .ip // .hostname')
             fi
-            PUBLISHED_PORT=$(asked "$service" '.spec.ports[0].port')
+            PUBLISHED_PORT=$(query "$service" '.spec.ports[0].port')
         done
         ;;
     NodePort)
-        node=$(asked "namespaces/$POD_NAMESPACE/pods/$POD_NAME" .spec.nodeName)
-        while [[ -z $PUBLISHED_ADDRESS || -z $PUBLISHED_PORT ]]; do
-            # As in the image: with an address and no port it would turn for ever.
-            if [[ -z $PUBLISHED_ADDRESS ]]; then
+        node=$(query "namespaces/$POD_NAMESPACE/pods/$POD_NAME" .spec.nodeName)
+        while [ -z "$PUBLISHED_ADDRESS" ] || [ -z "$PUBLISHED_PORT" ]; do
+            # As in the real image, this loop never ends if there is an address but no port.
+            if [ -z "$PUBLISHED_ADDRESS" ]; then
                 echo "waiting for the node's external address"
                 sleep 10
-                PUBLISHED_ADDRESS=$(asked "nodes/$node" '.status.addresses[] | select(.type == "ExternalIP") | .address')
-                PUBLISHED_PORT=$(asked "$service" '.spec.ports[0].nodePort')
+                PUBLISHED_ADDRESS=$(query "nodes/$node" '.status.addresses[] | select(.type == "ExternalIP") | .address')
+                PUBLISHED_PORT=$(query "$service" '.spec.ports[0].nodePort')
             fi
         done
         ;;
@@ -89,7 +89,7 @@ segmentstore() {
     property pravegaservice.service.published.host.nameOrIp "$PUBLISHED_ADDRESS"
     property pravegaservice.service.listener.host.nameOrIp "${PUBLISHED_ADDRESS:+0.0.0.0}"
     property pravegaservice.service.published.port "$PUBLISHED_PORT"
-    property metrics.prefix "$HOSTNAME"
+    property metrics.prefix "$(hostname)"
     property pravegaservice.zk.connect.uri "$ZK_URL"
     property autoScale.controller.connect.uri "$CONTROLLER_URL"
     property bookkeeper.zk.connect.uri "${BK_ZK_URL:-$ZK_URL}"
@@ -100,7 +100,7 @@ segmentstore() {
         -Dpravega.configurationFile=/opt/pravega/conf/config.properties
 }
 
-if [[ $WAIT_FOR ]]; then /opt/pravega/scripts/wait_for; fi
+if [ -n "$WAIT_FOR" ]; then /opt/pravega/scripts/wait_for; fi
 case $1 in
 controller | segmentstore) "$1" ;;
 *) echo "unknown component: $1"; exit 1 ;;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Does what the ZooKeeper image's readiness script does: an observer is made a voter, and only then is it ready.
+# Imitates the readiness script of pravega/zookeeper, which promotes an observer to a voting member before it succeeds.
 set -e
+# shellcheck source=common.sh
 . /usr/local/bin/common.sh
 [[ $(echo ruok | socat stdio "tcp:localhost:$CLIENT_PORT") == imok ]] || { echo "no answer"; exit 1; }
 getent hosts "$DOMAIN" >/dev/null || { echo "no ensemble yet"; exit 0; }

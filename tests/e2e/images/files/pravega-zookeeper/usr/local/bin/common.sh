@@ -1,4 +1,5 @@
-# Stands for the helpers of the ZooKeeper image's scripts: who this member is, and how the ensemble is told.
+# shellcheck shell=bash disable=SC2034 source=/dev/null
+# Shared by the scripts of pravega/zookeeper: this member's ID and address, and the connection to the ensemble.
 . /conf/env.sh
 host=$(hostname -s)
 id=$((${host##*-} + 1))

@@ -1,6 +1,5 @@
 #!/bin/bash
-# Does what the entry point of Pravega's BookKeeper image does with the environment; README.md has the table. Like the
-# image's, it stays PID 1 and hands no signal on. Left out: formatting a new bookie, whose folders are empty anyway.
+# Imitates the entry point of pravega/bookkeeper (see README.md). Like the real one, it stays PID 1 and forwards no signals.
 set -e
 home=/opt/bookkeeper
 port=${bookiePort:-${BOOKIE_PORT:-3181}}
@@ -23,7 +22,7 @@ export BK_tlsTrustStorePasswordPath=/var/private/tls/bookie.truststore.passwd
 IFS=, read -ra folders <<<"$BK_journalDirectories,$BK_ledgerDirectories"
 mkdir -p "${folders[@]}"
 
-# The identity is made once and kept in the journal. Before 0.10.1 there is none, and a bookie goes by its address.
+# The bookie ID is generated once and stored in the journal. Before 0.10.1, a bookie is identified by its address.
 cookie=${BK_journalDirectories%%,*}/current/VERSION
 if [[ -f $cookie ]]; then
     BK_bookieId=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie")
@@ -32,18 +31,19 @@ else
 fi
 if [[ $RELEASE == 0.10.0 ]]; then unset BK_bookieId; else export BK_bookieId; fi
 
-# Only keys that the stock file mentions are taken over; the others are dropped without a word.
+# Keys that the default file does not mention are silently dropped.
 while IFS='=' read -r key _; do
     name=BK_$key
     if [[ -v $name ]]; then sed -i "s|^#*$key=.*|$key=${!name}|" "$home/conf/bk_server.conf"; fi
 done < <(sed 's/^#//' "$home/conf/bk_server.conf")
 
-until echo srvr | socat -T 5 stdio "tcp:${BK_zkServers%%,*},connect-timeout=5" 2>/dev/null | grep -q '^Mode: '; do
+# shellcheck disable=SC2016 # The inner shell expands $0.
+until timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && cat <&3' "${BK_zkServers%%,*}" 2>/dev/null | grep -q '^Mode: '; do
     echo "waiting for ZooKeeper at $BK_zkServers"
     sleep 1
 done
-# One bookie makes the metadata, the others wait for it.
-if java -XX:TieredStopAtLevel=1 -Xverify:none -jar /opt/libs/zu.jar first "$BK_zkServers" "$root" "$BK_zkLedgersRootPath/available/readonly"; then
+# One bookie creates the metadata, and the others wait for it.
+if java -XX:TieredStopAtLevel=1 -Xverify:none -cp "$home/lib/*:/opt/libs/zu.jar" Zu first "$BK_zkServers" "$root" "$BK_zkLedgersRootPath/available/readonly"; then
     "$home/bin/bookkeeper" shell initnewcluster
 fi
 "$home/bin/bookkeeper" bookie

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Does what the ZooKeeper image's start script does: joins the ensemble that the headless name leads to, or begins one as
-# member 1. Like the image's, it stays PID 1 and hands no signal on. Left out: Envoy, and the 42 s that the image goes on looking
-# when the DNS server gives no answer at all; here it always gives one.
+# Imitates the start script of pravega/zookeeper: it joins the ensemble behind the headless Service, or starts one as member 1.
+# Like the real one, it stays PID 1 and forwards no signals. It omits the wait for Envoy and the retries when DNS does not answer.
 set -e
+# shellcheck source=common.sh
 . /usr/local/bin/common.sh
 
 known=false
