@@ -2,8 +2,8 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <csignal>
 #include <exception>
+#include <new>
 #include <string>
 #include <vector>
 
@@ -13,6 +13,7 @@
 #include "cli/plugin_completion.h"
 #include "cli/spelling.h"
 #include "io/files.h"
+#include "io/platform.h"
 
 namespace cli {
 
@@ -61,16 +62,16 @@ int usage_error(std::string_view message, std::string_view command) {
 }
 
 int run_command(const Command& command, const std::vector<std::string>& words) {
-  try {
+  const auto body = [&] {
     const Arguments arguments = parse_arguments(command, words);
-    if (arguments.has("help")) return print(command_help(command));
-    return command.run(arguments);
-  } catch (const UsageError& problem) {
-    return usage_error(problem.what(), command.name);
-  } catch (const InvalidInput& problem) {
+    return arguments.has("help") ? print(command_help(command)) : command.run(arguments);
+  };
+  return exit_code_of(body, [&](const std::exception& problem) -> std::optional<int> {
+    if (dynamic_cast<const UsageError*>(&problem) != nullptr) return usage_error(problem.what(), command.name);
+    if (dynamic_cast<const InvalidInput*>(&problem) == nullptr) return std::nullopt;
     print_messages(problem.what());
     return kInvalidInput;
-  }
+  });
 }
 
 int run(std::vector<std::string> words) {
@@ -99,16 +100,15 @@ int run(std::vector<std::string> words) {
 constexpr std::string_view kKubectlCompletion = "kubectl_complete-pravegagen";
 
 int guarded_run(int count, char** values) {
-  try {
+  const auto body = [&] {
     std::vector<std::string> words(values + std::min(count, 1), values + count);
     if (count > 0 && std::string_view(values[0]).ends_with(kKubectlCompletion)) words.insert(words.begin(), "__complete");
     return run(std::move(words));
-  } catch (const std::bad_alloc&) {
-    print_note("out of memory");
-  } catch (const std::exception& fault) {
-    print_note(std::string("internal error: ") + fault.what());
-  }
-  return kInternalFault;
+  };
+  return exit_code_of(body, [](const std::exception& fault) {
+    print_note(dynamic_cast<const std::bad_alloc*>(&fault) != nullptr ? "out of memory" : std::string("internal error: ") + fault.what());
+    return kInternalFault;
+  });
 }
 
 }  // namespace
@@ -116,8 +116,6 @@ int guarded_run(int count, char** values) {
 }  // namespace cli
 
 int main(int argc, char** argv) {
-  cli::reserve_standard_descriptors();
-  // A reader that went away is a failed write like any other, with its message and exit code.
-  std::signal(SIGPIPE, SIG_IGN);
+  cli::prepare_process();
   return cli::guarded_run(argc, argv);
 }

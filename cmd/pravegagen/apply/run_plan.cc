@@ -160,14 +160,6 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
 
 }  // namespace
 
-std::vector<OptionRow> execution_options() {
-  return {{"yes", "y", "", "", "Do not ask for confirmation"},
-          {"context", "", "NAME", "", "Name of the kubeconfig context to use"},
-          {"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"},
-          {"timeout", "", "DURATION", "",
-           "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}};
-}
-
 int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);

@@ -9,9 +9,6 @@
 
 namespace cli {
 
-// Returns --yes, --context, --kubeconfig and --timeout.
-[[nodiscard]] std::vector<OptionRow> execution_options();
-
 using Teardown = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& inputs, const pravegagen::Options& options)>;
 
 // Runs the teardown, or without one the plan that updates the cluster. Returns the exit code. Throws UsageError.

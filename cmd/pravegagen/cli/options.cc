@@ -1,7 +1,6 @@
 #include "cli/options.h"
 
 #include <algorithm>
-#include <boost/program_options.hpp>
 #include <charconv>
 #include <cstdint>
 #include <utility>
@@ -9,10 +8,9 @@
 #include "capi/interface.h"
 #include "cli/compile_options.h"
 #include "cli/spelling.h"
+#include "cli/split_options.h"
 
 namespace cli {
-
-namespace po = boost::program_options;
 
 const OptionRow kModeOption = library_option("mode");
 const OptionRow kUnknownFieldsOption = library_option("unknown-fields");
@@ -67,31 +65,6 @@ void add_unless_present(std::vector<OptionRow>& rows, OptionRow row) {
 bool is_choice(std::string_view value, std::string_view choice) {
   if (choice.back() != '=') return value == choice;
   return value.size() > choice.size() && value.substr(0, choice.size()) == choice;
-}
-
-// "; did you mean --strict?", for an option that there is not.
-std::string suggestion(const Command& command, std::string_view typed) {
-  std::vector<std::string> names;
-  for (const OptionRow& row : command.options) names.push_back("--" + std::string(row.name));
-  const std::string near = nearest_of(typed.substr(0, typed.find('=')), names);
-  return near.empty() ? near : "; did you mean '" + near + "'?";
-}
-
-po::options_description described(const std::vector<OptionRow>& rows) {
-  po::options_description description;
-  for (const OptionRow& row : rows) {
-    std::string names(row.name);
-    if (!row.short_name.empty()) names.append(",").append(row.short_name);
-    if (row.value_name.empty()) {
-      description.add_options()(names.c_str(), "");
-    } else if (row.repeats) {
-      description.add_options()(names.c_str(), po::value<std::vector<std::string>>(), "");
-    } else {
-      description.add_options()(names.c_str(), po::value<std::string>(), "");
-    }
-  }
-  description.add_options()("operand", po::value<std::vector<std::string>>(), "");
-  return description;
 }
 
 std::string option_help(const OptionRow& row) {
@@ -153,39 +126,26 @@ bool takes(const OptionRow& row, std::string_view value) {
   return choices.empty() || std::any_of(choices.begin(), choices.end(), [&](std::string_view choice) { return is_choice(value, choice); });
 }
 
+void reject_unknown_option(const Command& command, std::string_view word) {
+  std::vector<std::string> names;
+  for (const OptionRow& row : command.options) names.push_back("--" + std::string(row.name));
+  const std::string near = nearest_of(word.substr(0, word.find('=')), names);
+  throw UsageError("unknown option '" + std::string(word) + "'" + (near.empty() ? near : "; did you mean '" + near + "'?"));
+}
+
 Arguments parse_arguments(const Command& command, const std::vector<std::string>& words) {
   Arguments arguments;
-  try {
-    const po::options_description description = described(command.options);
-    po::positional_options_description positions;
-    positions.add("operand", -1);
-    const auto parsed = po::command_line_parser(words)
-                            .options(description)
-                            .positional(positions)
-                            .style(po::command_line_style::unix_style & ~po::command_line_style::allow_guessing)
-                            .run();
-    po::variables_map values;
-    po::store(parsed, values);
-    for (const OptionRow& row : command.options) {
-      const po::variable_value& value = values[std::string(row.name)];
-      if (value.empty()) continue;
-      const auto check = [&](const std::string& text) {
-        if (!takes(row, text)) throw UsageError("--" + std::string(row.name) + " must be " + spoken_choices(row) + ", got '" + text + "'");
-      };
-      if (row.repeats) {
-        std::ranges::for_each(value.as<std::vector<std::string>>(), check);
-        arguments.lists.emplace(row.name, value.as<std::vector<std::string>>());
-        continue;
-      }
-      std::string text = row.value_name.empty() ? std::string() : value.as<std::string>();
-      check(text);
-      arguments.options.emplace(row.name, std::move(text));
+  for (auto& [name, value] : split_options(command, words)) {
+    const auto row = std::ranges::find(command.options, name, &OptionRow::name);
+    if (row == command.options.end()) {
+      arguments.operands.push_back(std::move(value));
+    } else if (!takes(*row, value)) {
+      throw UsageError("--" + name + " must be " + spoken_choices(*row) + ", got '" + value + "'");
+    } else if (row->repeats) {
+      arguments.lists[name].push_back(std::move(value));
+    } else if (!arguments.options.emplace(name, std::move(value)).second) {
+      throw UsageError("option '--" + name + "' cannot be specified more than once");
     }
-    if (values.count("operand") > 0) arguments.operands = values["operand"].as<std::vector<std::string>>();
-  } catch (const po::unknown_option& problem) {
-    throw UsageError("unknown option '" + problem.get_option_name() + "'" + suggestion(command, problem.get_option_name()));
-  } catch (const po::error& problem) {
-    throw UsageError(problem.what());
   }
   for (const OptionRow& row : command.options) {
     if (!row.is_operand) continue;
@@ -237,6 +197,14 @@ std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view 
   }
   own.push_back(kColorOption);
   return own;
+}
+
+std::vector<OptionRow> execution_options() {
+  return {{"yes", "y", "", "", "Do not ask for confirmation"},
+          {"context", "", "NAME", "", "Name of the kubeconfig context to use"},
+          {"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"},
+          {"timeout", "", "DURATION", "",
+           "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}};
 }
 
 void add_derived_options(Command& command) {

@@ -61,6 +61,9 @@ extern const OptionRow kHelpOption;
 // options to omit, separated by '|'.
 [[nodiscard]] std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view without = {});
 
+// Returns --yes, --context, --kubeconfig and --timeout, the options of the commands that carry out a plan.
+[[nodiscard]] std::vector<OptionRow> execution_options();
+
 // Adds --filename, --output, --help and the options that the library declares for the command's actions.
 void add_derived_options(Command& command);
 

@@ -5,8 +5,9 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
-#include <mutex>
 #include <string>
+
+#include "io/platform.h"
 
 namespace cli {
 
@@ -23,7 +24,7 @@ class Progress {
  private:
   void draw();
 
-  std::mutex mutex_;
+  Mutex mutex_;
   std::size_t total_;
   std::size_t done_ = 0;
   std::size_t printed_ = 0;                     // all before this one

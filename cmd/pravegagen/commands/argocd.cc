@@ -29,6 +29,10 @@ std::string environment(const char* name) {
 // Argo CD passes every value as a string. Any other value is treated as its JSON text.
 std::string text_of(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
 
+bool is_parameter(const Json& parameter) {
+  return parameter.is_object() && parameter.value("name", Json("")).is_string() && parameter.value("string", Json("")).is_string();
+}
+
 void take_parameter(const Json& parameter, Arguments& arguments) {
   const std::string name = parameter.value("name", "");
   if (name == "mode") {
@@ -87,12 +91,12 @@ Arguments with_argocd_environment(Arguments arguments) {
   if (const std::string name = environment("ARGOCD_APP_NAMESPACE"); !name.empty()) arguments.options.emplace("namespace", name);
   const std::string parameters = environment("ARGOCD_APP_PARAMETERS");
   if (parameters.empty()) return arguments;
-  try {
-    // Argo CD passes null, which has no elements, for an Application without parameters.
-    for (const Json& parameter : Json::parse(parameters)) take_parameter(parameter, arguments);
-  } catch (const Json::exception&) {
+  // Argo CD passes null, which has no elements, for an Application without parameters.
+  const Json list = Json::parse(parameters, nullptr, false);
+  if (!(list.is_array() || list.is_null()) || !std::all_of(list.begin(), list.end(), is_parameter)) {
     throw UsageError("ARGOCD_APP_PARAMETERS must be a JSON array of plugin parameters");
   }
+  for (const Json& parameter : list) take_parameter(parameter, arguments);
   return arguments;
 }
 

@@ -1,43 +1,14 @@
 // pravegagen jsonnet
-#include "evaluate.h"
-
-#include <unistd.h>
-
-#include "cli/messages.h"
 #include "cli/options.h"
-#include "io/files.h"
-#include "io/imports.h"
-#include "io/limited_process.h"
 #include "io/overlays.h"
 
 namespace cli {
 
 namespace {
 
-using pravegagen::jsonnet::Import;
-
-Evaluation evaluate(const Import& program, const Arguments& arguments) {
-  ImportFolders folders(arguments.list("jpath"));
-  folders.allow(folder_of(program.path));
-  const auto import = [&](const std::string& folder, const std::string& name, Import& found) {
-    return folders.import(folder, name, found);
-  };
-  const auto render = [&](std::string_view resources, std::string& text) { return render_resources(resources, arguments, text); };
-  pravegagen::jsonnet::Outcome outcome = pravegagen::jsonnet::evaluate(program.path, program.text, {import, render});
-  return {outcome.ok, std::move(outcome.text)};
-}
-
 int run_jsonnet(const Arguments& arguments) {
   if (arguments.operands.size() != 1) throw UsageError("specify one Jsonnet file, or - for standard input");
-  Import program;
-  if (!read_program(arguments.operands.front(), program)) return io_failure(program.text);
-  const Evaluation outcome = run_limited([&] { return evaluate(program, arguments); });
-  if (!outcome.ok) {
-    print_note(outcome.text);
-    return kInvalidInput;
-  }
-  const Failure failure = write_all(STDOUT_FILENO, outcome.text, "<stdout>");
-  return failure ? io_failure(*failure) : kSuccess;
+  return print_jsonnet_value(arguments.operands.front(), arguments);
 }
 
 }  // namespace

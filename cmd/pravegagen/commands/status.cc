@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <set>
 #include <string>
-#include <thread>
 
 #include "cli/compile_options.h"
 #include "cli/messages.h"
@@ -20,6 +19,7 @@
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/kubectl.h"
+#include "io/platform.h"
 
 namespace cli {
 
@@ -185,7 +185,7 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
       const int code = print_colored(now, arguments);
       return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
     }
-    std::this_thread::sleep_for(std::min<Clock::duration>(left, kPause));
+    poll(nullptr, 0, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(std::min<Clock::duration>(left, kPause)).count()));
   }
 }
 
@@ -206,6 +206,7 @@ int run_status(const Arguments& given) {
   }
   if (arguments.has("watch") && operands.empty())
     throw UsageError("--watch requires the custom resources as input, to know which objects to wait for");
+  if (arguments.has("watch")) require_native_build("--watch", "run the command again without --watch");
   Inputs inputs;
   if (!operands.empty()) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);

@@ -9,6 +9,7 @@
 #include "fleet/fleet_review.h"
 #include "io/files.h"
 #include "io/inputs.h"
+#include "io/platform.h"
 
 namespace cli {
 
@@ -40,14 +41,14 @@ int validate_inputs(const Arguments& arguments) {
 
 int run_validate(const Arguments& arguments) {
   if (arguments.has("fleet")) return review_fleet(arguments, {run_validate, STDERR_FILENO, kSuccess});
-  try {
-    return validate_inputs(arguments);
-  } catch (const RejectedFile& problem) {
+  const auto body = [&] { return validate_inputs(arguments); };
+  return exit_code_of(body, [&](const std::exception& problem) -> std::optional<int> {
+    const auto* rejected = dynamic_cast<const RejectedFile*>(&problem);
     const std::string_view form = arguments.value("output", "text");
-    if (form == "text") throw;
-    const Failure failure = write_all(STDOUT_FILENO, form == "json" ? problem.json : problem.sarif, "<stdout>");
+    if (rejected == nullptr || form == "text") return std::nullopt;
+    const Failure failure = write_all(STDOUT_FILENO, form == "json" ? rejected->json : rejected->sarif, "<stdout>");
     return failure ? io_failure(*failure) : kInvalidInput;
-  }
+  });
 }
 
 }  // namespace

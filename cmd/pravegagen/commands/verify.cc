@@ -42,6 +42,7 @@ std::string text_of(const Digests& digests) {
 Failure read_record(const std::string& path, Digests& digests) {
   std::string text;
   if (Failure failure = read_file(path, PVG_INPUT_SIZE_LIMIT, text)) return failure;
+  std::erase(text, '\r');  // Git for Windows converts line endings.
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
     const std::string line = text.substr(at, end - at);

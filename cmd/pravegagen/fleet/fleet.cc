@@ -1,17 +1,13 @@
 #include "fleet/fleet.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
 #include <charconv>
 #include <cstdlib>
-#include <exception>
-#include <filesystem>
-#include <mutex>
 #include <set>
-#include <system_error>
-#include <thread>
 
 #include "cli/input_checks.h"
 #include "cli/messages.h"
@@ -22,6 +18,7 @@
 #include "fleet/fleet_record.h"
 #include "fleet/overlay_server.h"
 #include "io/inputs.h"
+#include "io/platform.h"
 #include "io/sha256.h"
 #include "source_digest.h"
 
@@ -77,32 +74,6 @@ Share share_of(const Arguments& arguments) {
   return share;
 }
 
-// A pool as small as it can be: each thread takes the next number. What one of them throws ends the run.
-template <typename Work>
-void for_each_number(std::size_t count, std::size_t threads, const Work& work) {
-  std::atomic<std::size_t> next = 0;
-  std::exception_ptr fault;
-  std::mutex mutex;
-  const auto take = [&] {
-    try {
-      for (std::size_t i = next++; i < count; i = next++) work(i);
-    } catch (...) {
-      next = count;
-      const std::lock_guard lock(mutex);
-      if (!fault) fault = std::current_exception();
-    }
-  };
-  std::vector<std::thread> others;
-  try {
-    for (std::size_t i = 1; i < std::min(threads, count); ++i) others.emplace_back(take);
-  } catch (const std::system_error&) {  // NOLINT(bugprone-empty-catch)
-    // The system gives no more threads: those that there are do it all.
-  }
-  take();
-  for (std::thread& other : others) other.join();
-  if (fault) std::rethrow_exception(fault);
-}
-
 class FleetRun {
  public:
   FleetRun(const Arguments& arguments, pravegagen::Options options, Fleet fleet)
@@ -115,7 +86,6 @@ class FleetRun {
         is_shard_(arguments.has("shard")),
         share_(share_of(arguments)),
         color_(wants_color(arguments, STDERR_FILENO)),
-        threads_(std::max(1U, std::thread::hardware_concurrency())),
         states_(programs_.size(), State::not_mine),
         claims_(programs_.size()) {
     options_.format = pravegagen::Format::yaml;
@@ -183,16 +153,8 @@ class FleetRun {
   void remove_gone() {
     if (problems_ + count(State::invalid) + count(State::failed) > 0) return;
     std::vector<std::string> gone;
-    std::error_code problem;
-    for (auto at = std::filesystem::recursive_directory_iterator(out_, problem);
-         !problem && at != std::filesystem::recursive_directory_iterator(); at.increment(problem)) {
-      const std::string name = at->path().filename().string();
-      if (name != ".pravegagen" && name != ".pravegagen.new") continue;
-      std::string program = at->path().parent_path().lexically_relative(out_).string();
-      if (!is_program(program) && ProgramFolder(out_ + "/" + program).is_ours()) gone.push_back(std::move(program));
-    }
+    find_gone("", gone);
     std::sort(gone.begin(), gone.end());
-    gone.erase(std::unique(gone.begin(), gone.end()), gone.end());
     if (report_missing(gone)) return;
     for (std::string& program : gone) {
       if (const Failure failure = ProgramFolder(out_ + "/" + program).remove()) print_note(*failure);
@@ -235,6 +197,19 @@ class FleetRun {
     const auto at = std::lower_bound(programs_.begin(), programs_.end(), name,
                                      [](const FleetProgram& program, const std::string& n) { return program.name < n; });
     return at != programs_.end() && at->name == name;
+  }
+
+  // Finds the outputs below the directory `name` of --out that have no deployment any more. Symbolic links are not followed.
+  void find_gone(const std::string& name, std::vector<std::string>& gone) const {
+    std::vector<std::string> entries;
+    if (list_directory(out_ + "/" + name, entries)) return;
+    const std::string program = name.empty() ? "." : name;
+    if (!is_program(program) && ProgramFolder(out_ + "/" + program).is_ours()) gone.push_back(program);
+    for (const std::string& entry : entries) {
+      const std::string below = name.empty() ? entry : name + "/" + entry;
+      struct stat facts{};
+      if (lstat((out_ + "/" + below).c_str(), &facts) == 0 && S_ISDIR(facts.st_mode)) find_gone(below, gone);
+    }
   }
 
   // Of the manifests that will be in place, as things stand; with places as messages have them.
@@ -359,7 +334,7 @@ class FleetRun {
   bool is_shard_;
   Share share_;
   bool color_;
-  std::size_t threads_;
+  std::size_t threads_ = 0;
   std::string config_name_;
   std::string config_;
   std::vector<State> states_;
@@ -369,8 +344,7 @@ class FleetRun {
 };
 
 std::string folder_value(const Arguments& arguments, std::string_view option) {
-  std::string path(arguments.value(option));
-  while (path.size() > 1 && path.back() == '/') path.pop_back();
+  std::string path = without_final_separator(std::string(arguments.value(option)));
   if (path.empty()) throw UsageError("--fleet and --out must be used together, and each requires a directory");
   return path;
 }
@@ -386,8 +360,7 @@ int render_fleet(const Arguments& given, pravegagen::Options options) {
   if (arguments.has("output")) throw UsageError("--output cannot be used with --fleet, which always writes YAML to the --out directory");
   const std::string folder(arguments.value("fleet"));
   const std::string out(arguments.value("out"));
-  std::error_code problem;
-  if (std::filesystem::equivalent(folder, out, problem)) throw UsageError("--fleet and --out must be different directories");
+  if (is_same_file(folder, out)) throw UsageError("--fleet and --out must be different directories");
   Fleet fleet;
   if (const int code = open_fleet(folder, out, fleet); code != kSuccess) return code;
   FleetRun run(arguments, std::move(options), std::move(fleet));

@@ -34,7 +34,7 @@ std::string without_ending(const std::string& file) { return file.substr(0, file
 
 std::string without_slash(const std::string& folder) { return folder.substr(0, folder.size() - 1); }
 
-bool is_same_file(const struct stat& a, const struct stat& b) { return a.st_dev == b.st_dev && a.st_ino == b.st_ino; }
+bool is_same_inode(const struct stat& a, const struct stat& b) { return a.st_dev == b.st_dev && a.st_ino == b.st_ino; }
 
 class Finder {
  public:
@@ -47,7 +47,7 @@ class Finder {
   Failure visit(const std::string& below) {
     struct stat folder{};
     if (stat((root_ + below).c_str(), &folder) != 0) return failure_text("read", root_ + below);
-    const auto is_folder = [&](const struct stat& other) { return is_same_file(other, folder); };
+    const auto is_folder = [&](const struct stat& other) { return is_same_inode(other, folder); };
     if (std::any_of(way_.begin(), way_.end(), is_folder)) {
       fleet_.problems.push_back(root_ + without_slash(below) +
                                 ": error: this symbolic link points to one of its own parent directories, which creates a loop\n" +
@@ -74,7 +74,7 @@ class Finder {
       const std::string path = root_ + below + name;
       if (stat(path.c_str(), &facts) != 0) return failure_text("read", path);
       if (S_ISDIR(facts.st_mode)) {
-        if (!(has_out_ && is_same_file(facts, out_))) folders.push_back(below + name + "/");
+        if (!(has_out_ && is_same_inode(facts, out_))) folders.push_back(below + name + "/");
       } else if (is_manifest(name)) {
         (without_ending(name) == kMatrix ? matrices : files).push_back(below + name);
       }

@@ -5,7 +5,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <filesystem>
 
 #include "io/sha256.h"
 
@@ -46,7 +45,9 @@ std::array<std::string, 3> parts_of(std::string_view line) {
   return parts;
 }
 
-std::optional<Record> parse(std::string_view text) {
+std::optional<Record> parse(std::string content) {
+  std::erase(content, '\r');  // Git for Windows converts line endings.
+  std::string_view text = content;
   if (text.substr(0, kHead.size()) != kHead) return std::nullopt;
   text.remove_prefix(kHead.size());
   Record record;
@@ -92,9 +93,7 @@ Failure ProgramFolder::prepare(const Record& record, std::string_view manifests)
       return "'" + there + "' was not written by 'render --fleet', so it is not overwritten; move it or use a different --out directory";
     }
   }
-  std::error_code problem;
-  std::filesystem::create_directories(path_, problem);
-  if (problem) return "cannot create the directory '" + path_ + "': " + problem.message();
+  if (!create_directories(path_)) return failure_text("create the directory", path_);
   drop_coming();
   if (Failure failure = write_file(path_ + std::string(coming.manifests), manifests)) return failure;
   return write_file(path_ + std::string(coming.record), text_of(record));

@@ -7,12 +7,12 @@
 
 #include <sys/types.h>
 
-#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "io/files.h"
+#include "io/platform.h"
 #include "pravegagen/pravegagen.hpp"
 
 namespace cli {
@@ -32,7 +32,7 @@ class OverlayServer {
   // Sets `connection` to a socket whose other end belongs to a new handler process.
   [[nodiscard]] Failure connect(int& connection);
 
-  std::mutex mutex_;  // Guards the exchange on control_.
+  Mutex mutex_;  // Guards the exchange on control_.
   int control_ = -1;
   pid_t process_ = -1;
   Failure start_failure_;

@@ -12,6 +12,8 @@
 #include <cstring>
 #include <memory>
 
+#include "io/platform.h"
+
 namespace cli {
 
 std::string failure_text(std::string_view what, std::string_view path) {
@@ -42,7 +44,7 @@ Failure read_all(int descriptor, std::string_view name, std::size_t limit, std::
   while (text.size() <= limit) {
     const std::size_t before = text.size();
     const std::size_t room = text.capacity() > before ? text.capacity() - before : kStep;
-    text.resize(before + std::min(room, limit + 1 - before));
+    text.resize(before + std::min({room, 16 * kStep, limit + 1 - before}));
     const ssize_t got = read(descriptor, text.data() + before, text.size() - before);
     text.resize(before + (got > 0 ? static_cast<std::size_t>(got) : 0));
     if (got == 0) return std::nullopt;
@@ -77,7 +79,7 @@ Failure replace_file(const std::string& path, std::string_view text) {
   const int descriptor = mkstemp(made.data());
   if (descriptor < 0) return failure_text("create a temporary file next to", path);
   Failure failure = write_all(descriptor, text, path);
-  if (!failure && fchmod(descriptor, mode) != 0) failure = failure_text("write", path);
+  if (!failure && chmod(made.c_str(), mode) != 0) failure = failure_text("write", path);
   if (close(descriptor) != 0 && !failure) failure = failure_text("write", path);
   if (!failure && std::rename(made.c_str(), target.c_str()) != 0) failure = failure_text("write", path);
   if (failure) unlink(made.c_str());
@@ -111,12 +113,30 @@ bool is_directory(const std::string& path) {
   return stat(path.c_str(), &facts) == 0 && S_ISDIR(facts.st_mode);
 }
 
-void reserve_standard_descriptors() {
-  // Read-only, so that writing to a standard output that was closed is still an error.
-  for (int opened = 0; opened >= 0 && opened <= STDERR_FILENO;) {
-    opened = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    if (opened > STDERR_FILENO) close(opened);
+bool is_same_file(const std::string& first, const std::string& second) {
+  struct stat a{};
+  struct stat b{};
+  return stat(first.c_str(), &a) == 0 && stat(second.c_str(), &b) == 0 && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+}
+
+bool create_directories(const std::string& path) {
+  if (mkdir(path.c_str(), 0777) == 0) return true;
+  if (errno == ENOENT) {
+    const std::size_t slash = path.find_last_of(path_separators());
+    if (slash == std::string::npos || !create_directories(path.substr(0, slash))) return false;
+    if (mkdir(path.c_str(), 0777) == 0) return true;
   }
+  const int reason = errno;
+  if (is_directory(path)) return true;
+  errno = reason == EEXIST ? ENOTDIR : reason;
+  return false;
+}
+
+std::string without_final_separator(std::string path) {
+  const std::string_view separators = path_separators();
+  const std::size_t root = separators != "/" && path.size() > 1 && path[1] == ':' ? 3 : 1;
+  while (path.size() > root && separators.find(path.back()) != std::string_view::npos) path.pop_back();
+  return path;
 }
 
 }  // namespace cli

@@ -38,7 +38,13 @@ using Failure = std::optional<std::string>;
 
 [[nodiscard]] bool is_directory(const std::string& path);
 
-// Gives the descriptors 0, 1 and 2 something to be, so that no file of ours gets one of these numbers.
-void reserve_standard_descriptors();
+// Returns whether both paths exist and refer to the same file or directory.
+[[nodiscard]] bool is_same_file(const std::string& first, const std::string& second);
+
+// Creates a directory and its missing parents. Returns false and sets errno on failure.
+[[nodiscard]] bool create_directories(const std::string& path);
+
+// Removes the separators at the end of a path, unless the path is a root such as "/" or "C:/".
+[[nodiscard]] std::string without_final_separator(std::string path);
 
 }  // namespace cli

@@ -8,6 +8,7 @@
 #include "cli/input_checks.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "io/platform.h"
 
 namespace cli {
 
@@ -44,7 +45,7 @@ Failure add_stream(int descriptor, const std::string& name, Inputs& inputs) {
 Failure add_directory(const std::string& path, Inputs& inputs) {
   std::vector<std::string> names;
   if (Failure failure = list_directory(path, names)) return failure;
-  const std::string prefix = path.back() == '/' ? path : path + "/";
+  const std::string prefix = path_separators().find(path.back()) != std::string_view::npos ? path : path + "/";
   bool any = false;
   for (const std::string& name : names) {
     if (!is_manifest(name) || is_directory(prefix + name)) continue;

@@ -8,6 +8,9 @@
 #include <cerrno>
 #include <cstdio>
 #include <set>
+#include <utility>
+
+#include "io/platform.h"
 
 namespace cli {
 
@@ -42,6 +45,7 @@ std::optional<std::set<std::string>> listed_files(const std::string& path) {
   std::string text;
   const Failure failure = read_all(descriptor, kMarker, std::size_t{1} << 24U, text);
   close(descriptor);
+  std::erase(text, '\r');  // Git for Windows converts line endings.
   if (failure || text.compare(0, kMarkerHead.size(), kMarkerHead) != 0) return std::nullopt;
   std::set<std::string> names = {std::string(kMarker)};
   for (std::size_t at = kMarkerHead.size(); at < text.size();) {
@@ -136,7 +140,7 @@ Failure fill_folder(const std::string& path, const std::vector<FolderFile>& file
 
 // Puts the new folder in the place of the path; afterwards the old one, if there was one, has the new one's former name.
 Failure swap_in(const std::string& made, const std::string& path, const Present& present) {
-  if (present.names.empty()) {
+  if (!present.folder) {
     return rename(made.c_str(), path.c_str()) == 0 ? Failure() : failure_text("write", path);
   }
 #ifdef RENAME_EXCHANGE
@@ -179,8 +183,8 @@ std::vector<FolderFile> bundled_files(const pravegagen::Result& result) {
 }
 
 Failure write_folder(std::string path, const std::vector<FolderFile>& files) {
-  while (path.size() > 1 && path.back() == '/') path.pop_back();
-  const std::size_t slash = path.rfind('/');
+  path = without_final_separator(std::move(path));
+  const std::size_t slash = path.find_last_of(path_separators());
   const std::string parent = slash == std::string::npos ? "" : path.substr(0, slash + 1);
   const std::string name = slash == std::string::npos ? path : path.substr(slash + 1);
   if (name.empty() || name == "." || name == "..")

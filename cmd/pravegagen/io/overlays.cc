@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/compile_options.h"
+#include "cli/messages.h"
 #include "evaluate.h"
 #include "io/files.h"
 #include "io/imports.h"
@@ -29,6 +30,37 @@ bool read_overlay(const pravegagen::Overlay& overlay, ImportFolders& folders, Im
   const std::string folder = config.front() == '<' ? std::string() : folder_of(config);
   folders.allow(folder);
   return folders.import(folder, name, program);
+}
+
+// Implements std.native('pravegagen.render'). Sets `text` to the rendered objects as a map, or to the errors. Each warning is printed once.
+bool render_resources(std::string_view resources, const Arguments& arguments, std::string& text) {
+  pravegagen::Options options = compile_options(arguments);
+  options.format = pravegagen::Format::map;
+  // An overlay may call this, and must not be what is applied to what it gets.
+  options.overlay = nullptr;
+  options.overlays.clear();
+  const pravegagen::Result result = pravegagen::render({{"<resources>", resources}}, options);
+  text = "the custom resources are invalid\n";
+  static std::set<std::string, std::less<>> told;
+  for (const pravegagen::Diagnostic& diagnostic : result.diagnostics()) {
+    const bool error = diagnostic.severity == pravegagen::Severity::error;
+    if (error) text.append(diagnostic.rendered);
+    if (error || !told.emplace(diagnostic.rendered).second) continue;
+    static_cast<void>(write_all(STDERR_FILENO, diagnostic.rendered, "<stderr>"));
+  }
+  if (result.ok()) text = result.output();
+  return result.ok();
+}
+
+Evaluation evaluate_program(const Import& program, const Arguments& arguments) {
+  ImportFolders folders(arguments.list("jpath"));
+  folders.allow(folder_of(program.path));
+  const auto import = [&](const std::string& folder, const std::string& name, Import& found) {
+    return folders.import(folder, name, found);
+  };
+  const auto render = [&](std::string_view resources, std::string& text) { return render_resources(resources, arguments, text); };
+  pravegagen::jsonnet::Outcome outcome = pravegagen::jsonnet::evaluate(program.path, program.text, {import, render});
+  return {outcome.ok, std::move(outcome.text)};
 }
 
 Evaluation apply(std::string_view objects, const std::vector<pravegagen::Overlay>& overlays, const Arguments& arguments) {
@@ -59,23 +91,16 @@ pravegagen::OverlayFunction overlay_function(const Arguments& arguments) {
   };
 }
 
-bool render_resources(std::string_view resources, const Arguments& arguments, std::string& text) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = pravegagen::Format::map;
-  // An overlay may call this, and must not be what is applied to what it gets.
-  options.overlay = nullptr;
-  options.overlays.clear();
-  const pravegagen::Result result = pravegagen::render({{"<resources>", resources}}, options);
-  text = "the custom resources are invalid\n";
-  static std::set<std::string, std::less<>> told;
-  for (const pravegagen::Diagnostic& diagnostic : result.diagnostics()) {
-    const bool error = diagnostic.severity == pravegagen::Severity::error;
-    if (error) text.append(diagnostic.rendered);
-    if (error || !told.emplace(diagnostic.rendered).second) continue;
-    static_cast<void>(write_all(STDERR_FILENO, diagnostic.rendered, "<stderr>"));
+int print_jsonnet_value(const std::string& path, const Arguments& arguments) {
+  Import program;
+  if (!read_program(path, program)) return io_failure(program.text);
+  const Evaluation outcome = run_limited([&] { return evaluate_program(program, arguments); });
+  if (!outcome.ok) {
+    print_note(outcome.text);
+    return kInvalidInput;
   }
-  if (result.ok()) text = result.output();
-  return result.ok();
+  const Failure failure = write_all(STDOUT_FILENO, outcome.text, "<stdout>");
+  return failure ? io_failure(*failure) : kSuccess;
 }
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// Overlays in Jsonnet, for every command that compiles.
+// Evaluates Jsonnet: the overlays of every command that compiles, and the file of `pravegagen jsonnet`.
 #pragma once
 
 #include <string>
@@ -12,8 +12,7 @@ namespace cli {
 // Applies overlays by Jsonnet, in a process of its own. What a RenderConfig names is looked for from the folder of its file on.
 [[nodiscard]] pravegagen::OverlayFunction overlay_function(const Arguments& arguments);
 
-// For std.native('pravegagen.render'): resources as JSON to their objects as a map, or what is wrong with them. Warnings go to standard
-// error, each once.
-[[nodiscard]] bool render_resources(std::string_view resources, const Arguments& arguments, std::string& text);
+// Evaluates a file, or standard input if the path is "-", and prints its value as JSON. Returns the exit code.
+[[nodiscard]] int print_jsonnet_value(const std::string& path, const Arguments& arguments);
 
 }  // namespace cli
