@@ -42,8 +42,20 @@ void require_content(std::string_view name, std::string_view text) {
   reject(name, "the input '" + std::string(name) + "' is empty", "check whether the command that produces this input failed");
 }
 
+void reject_jsonnet(std::string_view name, std::string_view text) {
+  if (!name.ends_with(".jsonnet") && !name.ends_with(".libsonnet")) return;
+  std::vector<pvg::Document> documents;
+  pvg::Diagnostics problems;
+  pvg::read_documents({std::string(name), std::string(text)}, 0, documents, problems);
+  const auto has_kind = [](const pvg::Document& document) { return document.root.is_map() && !document.root.text_at("kind").empty(); };
+  if (!problems.has_errors() && std::any_of(documents.begin(), documents.end(), has_kind)) return;
+  reject(name, "the input '" + std::string(name) + "' is Jsonnet, but this command reads only YAML and JSON",
+         "evaluate it first, as in `pravegagen jsonnet FILE | pravegagen render`, or pass it with --overlay if it is an overlay");
+}
+
 void require_render_config(std::string_view name, std::string_view text) {
   require_content(name, text);
+  reject_jsonnet(name, text);
   const std::vector<pvg::Source> sources = {{std::string(name), std::string(text)}};
   std::vector<pvg::Document> documents;
   pvg::Diagnostics problems;

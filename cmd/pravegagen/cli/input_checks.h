@@ -25,4 +25,7 @@ void require_content(std::string_view name, std::string_view text);
 // Throws RejectedFile if the text contains no RenderConfig. Syntax errors are left for the library to report.
 void require_render_config(std::string_view name, std::string_view text);
 
+// Rejects a file whose name says that it is Jsonnet, unless it can also be read as YAML or JSON manifests.
+void reject_jsonnet(std::string_view name, std::string_view text);
+
 }  // namespace cli

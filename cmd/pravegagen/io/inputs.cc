@@ -75,7 +75,9 @@ Failure read_operands(const std::vector<std::string>& operands, Inputs& inputs) 
                       : is_directory(operand) ? add_directory(operand, inputs)
                                               : add_file(operand, inputs);
     if (failure) return failure;
-    if (!is_directory(operand)) require_content(inputs.list.back().name, inputs.list.back().text);
+    if (is_directory(operand)) continue;
+    require_content(inputs.list.back().name, inputs.list.back().text);
+    reject_jsonnet(inputs.list.back().name, inputs.list.back().text);
   }
   return std::nullopt;
 }
