@@ -3,7 +3,7 @@
 //   const pravegagen = await load();
 //   const plan = pravegagen("plan", { inputs: text, old: previous }).result;
 //   console.log(plan.stages[0].actions);
-import type { ActionName, Options, Results } from "./types.js";
+import type { ActionName, Options, Read, Results, Step, Write } from "./types.js";
 export type * from "./types.js";
 
 /** YAML or JSON text, with the file name to show in diagnostics. */
@@ -12,8 +12,29 @@ export interface Input {
   text: string | Uint8Array;
 }
 
+/** A Kubernetes object, such as a custom resource or a rendered manifest. */
+export interface KubernetesObject {
+  apiVersion: string;
+  kind: string;
+  metadata: { name: string; namespace?: string; labels?: Record<string, string>; annotations?: Record<string, string>; [field: string]: unknown };
+  [field: string]: any;
+}
+
+/** A Kubernetes List. */
+export interface KubernetesList {
+  apiVersion: "v1";
+  kind: "List";
+  items: KubernetesObject[];
+}
+
+/** Rendered objects by component and role, such as `objects.zookeeper.statefulSet`. */
+export type ObjectMap = Record<string, Record<string, KubernetesObject>>;
+
+/** YAML or JSON text, its bytes (such as a Buffer), text with a name, or an object that has `apiVersion` and `kind`. */
+export type Source = string | Uint8Array | Input | KubernetesObject | { apiVersion?: string; kind?: string };
+
 /** One input or several. Several inputs form one input set and can refer to each other. */
-export type Inputs = string | Input | (string | Input)[];
+export type Inputs = Source | Source[];
 
 /** An error or a warning about the input. */
 export interface Diagnostic {
@@ -66,14 +87,14 @@ export interface Request<O extends Options> {
   /** The positional arguments other than input files. */
   arguments?: string[];
   /** Applies the overlays that the inputs list. Receives the objects, keyed by component and role, and returns the modified objects. */
-  overlays?: (objects: unknown, overlays: { name: string; config: string }[]) => unknown;
+  overlays?(objects: ObjectMap, overlays: { name: string; config: string }[]): unknown;
   /** The CLI flags, without dashes. `output` defaults to JSON for the commands in Results, and to the CLI's default for the others. */
   options?: O;
 }
 
 export interface Answer<R> {
   text: string;
-  /** The parsed output, if the format is JSON. */
+  /** The output as objects. It is undefined if `options.output` names a format that is not one JSON document. */
   result: R;
   objects: ObjectInfo[];
   claims: Claim[];
@@ -86,15 +107,26 @@ export interface Answer<R> {
 
 type Titles<A extends string, O> = { [K in keyof O & string]: `${A} --${K}` }[keyof O & string] & keyof Results;
 type ResultOf<A extends string, O> = O extends { output: string }
-  ? O extends { output: "json" } ? Shape<A, O> : undefined
+  ? O extends { output: "json" } ? Shape<A, O> : O extends { output: "list" } ? KubernetesList : O extends { output: "map" } ? ObjectMap : undefined
   : Shape<A, O>;
-type Shape<A extends string, O> = [Titles<A, O>] extends [never] ? (A extends keyof Results ? Results[A] : unknown) : Results[Titles<A, O>];
+type Shape<A extends string, O> = [Titles<A, O>] extends [never] ? (A extends keyof AllResults ? AllResults[A] : unknown) : Results[Titles<A, O>];
+interface AllResults extends Results {
+  render: KubernetesObject[];
+  default: KubernetesObject | KubernetesList;
+  convert: KubernetesObject | KubernetesList;
+  crd: KubernetesObject | KubernetesList;
+}
 
-/** Runs the CLI command that `action` names. Throws InvalidInput or BadArgument. */
+/** Runs the CLI command that `action` names. Throws InvalidInput, BadArgument or OutOfMemory. */
 export type Call = <A extends ActionName, const O extends Options = {}>(action: A, request?: Request<O>) => Answer<ResultOf<A, O>>;
 
+export interface LoadOptions {
+  /** The most memory that a call can use, in bytes. The default is WebAssembly's maximum of 4 GiB. */
+  memoryLimit?: number;
+}
+
 /** Loads the compiler. Pass `source` to load the WebAssembly module from somewhere other than this package. */
-export function load(source?: URL | BufferSource | WebAssembly.Module): Promise<Call>;
+export function load(source?: URL | BufferSource | WebAssembly.Module, options?: LoadOptions): Promise<Call>;
 
 /** The input has errors. */
 export class InvalidInput extends Error {
@@ -107,3 +139,36 @@ export class InvalidInput extends Error {
 
 /** An argument is invalid regardless of the input, such as an unknown option. */
 export class BadArgument extends TypeError {}
+
+/** A call exceeded the memory limit. Later calls are not affected. */
+export class OutOfMemory extends RangeError {}
+
+/** The connection of a Loop to the Kubernetes API server. */
+export interface Client {
+  /** Gets or lists objects from the API server, never from a cache. Returns the response as JSON text or as an object. */
+  read(read: Read): Promise<string | Uint8Array | object> | string | Uint8Array | object;
+  /** Performs one write, and throws if the write fails. Deleting a missing object is not a failure. */
+  write(write: Write): unknown;
+}
+
+/** Throw this from `Client.read` if the API server rejects the request. Use the code 404 for an unknown kind. */
+export class ApiError extends Error {
+  constructor(code: number, message?: string);
+  /** The HTTP status code. */
+  code: number;
+}
+
+/**
+ * Updates a cluster to match a set of custom resources. The library selects the objects to read, detects a first installation, and
+ * evaluates every wait. An interrupted update is safe: a new Loop continues from the live objects. Await each call before the next one.
+ */
+export class Loop {
+  constructor(pravegagen: Call, client: Client);
+  /** Reads the cluster and returns the next step without performing it. */
+  preview(inputs: Inputs, options?: Options): Promise<Step>;
+  /**
+   * Reads the cluster, performs the next step and returns it. If the client throws, you can call this method again. The `state` of the step
+   * is "write" (call again), "wait" (call again in a few seconds), "done", or "blocked" (manual action is required; see `message`).
+   */
+  step(inputs: Inputs, options?: Options): Promise<Step>;
+}

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { BadArgument, InvalidInput, load } from "pravegagen";
+import { ApiError, BadArgument, InvalidInput, load, Loop, OutOfMemory } from "pravegagen";
 
 const pravegagen = await load();
 const zk = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk, namespace: s}\nspec: {replicas: 3}\n";
@@ -27,6 +27,75 @@ test("an input is text or bytes, with or without a name", () => {
   }
   const chart = pravegagen("render", { inputs: zk, options: { output: "chart" } });
   assert.match(chart.objects.find((file) => file.name === "values.yaml")?.text ?? "", /replicas: 3/);
+});
+
+test("an input can be a Buffer or a resource, and rendered objects are parsed", () => {
+  const resource = { apiVersion: "zookeeper.pravega.io/v1beta1", kind: "ZookeeperCluster", metadata: { name: "zk", namespace: "s" }, spec: { replicas: 3 } };
+  const wanted = pravegagen("render", { inputs: zk });
+  for (const inputs of [Buffer.from(zk), [Buffer.from(zk)], resource, [resource]]) assert.equal(pravegagen("render", { inputs }).text, wanted.text);
+  const answer = pravegagen("render", { inputs: resource });
+  resource.spec.replicas = 5;
+  assert.equal(answer.result.find((object) => object.kind === "StatefulSet")?.spec.replicas, 3);
+  assert.deepEqual(pravegagen("render", { inputs: zk, options: { output: "list" } }).result.items, wanted.result);
+  for (const inputs of [null, 3, {}, [[zk]]]) assert.throws(() => pravegagen("render", { inputs }), /^BadArgument: <input.*must be a string/);
+});
+
+test("exceeding the memory limit is an ordinary error", async () => {
+  const limited = await load(undefined, { memoryLimit: 8 << 20 });
+  const many = Array.from({ length: 200 }, (_, i) => zk.replace("name: zk", `name: zk${i}`));
+  for (const inputs of [many, `a: ${"x".repeat(3 << 20)}`, " ".repeat(9 << 20)]) {
+    assert.throws(() => limited("render", { inputs }), OutOfMemory);
+    assert.equal(limited("render", { inputs: zk }).text, pravegagen("render", { inputs: zk }).text);
+  }
+  assert.equal(pravegagen("render", { inputs: many }).objects.filter((object) => object.kind === "StatefulSet").length, 200);
+  await assert.rejects(load(undefined, { memoryLimit: 0 }), BadArgument);
+});
+
+/** An API server that stores applied objects and never starts a pod. */
+function emptyCluster() {
+  const stored = new Map();
+  return {
+    stored,
+    async read({ apiVersion, kind, name }) {
+      if (name === undefined) return { apiVersion, kind: `${kind}List`, items: [...stored.values()].filter((object) => object.kind === kind) };
+      if (!stored.has(`${kind}/${name}`)) throw new ApiError(404, "not found");
+      return JSON.stringify(stored.get(`${kind}/${name}`));
+    },
+    async write({ verb, object, body }) {
+      assert.equal(verb, "apply");
+      stored.set(`${object.kind}/${object.name}`, { ...body, metadata: { ...body.metadata, uid: object.name, generation: 1 } });
+    },
+  };
+}
+
+test("a loop installs a cluster, waits for it and finishes", async () => {
+  const cluster = emptyCluster();
+  const loop = new Loop(pravegagen, cluster);
+  const first = await loop.preview(zk);
+  assert.deepEqual([first.state, first.origin, cluster.stored.size], ["write", "none", 0]);
+  const settle = async () => {
+    for (let i = 0; i < 20; i++) {
+      const { state } = await loop.step(zk);
+      if (state !== "write") return state;
+    }
+  };
+  assert.equal(await settle(), "wait");
+  const counts = { replicas: 3, readyReplicas: 3, availableReplicas: 3, updatedReplicas: 3 };
+  cluster.stored.get("StatefulSet/zk").status = { observedGeneration: 1, ...counts, currentRevision: "a", updateRevision: "a" };
+  assert.equal(await settle(), "done");
+  assert.equal((await loop.step(zk, { set: ["ZookeeperCluster.spec.replicas=1"] })).state, "blocked");
+});
+
+test("a loop repeats a failed write, and does not treat a failed read as an empty cluster", async () => {
+  const attempts = [];
+  const loop = new Loop(pravegagen, { ...emptyCluster(), write: (write) => Promise.reject(new Error(`attempt ${attempts.push(write)}`)) });
+  await assert.rejects(loop.step(zk), /attempt 1/);
+  await assert.rejects(loop.step(zk), /attempt 2/);
+  assert.deepEqual(attempts[0], attempts[1]);
+  const denied = await new Loop(pravegagen, { read: () => Promise.reject(new ApiError(403, "access denied")), write: assert.fail }).step(zk);
+  assert.equal(denied.state, "blocked");
+  assert.match(denied.message, /access denied/);
+  await assert.rejects(new Loop(pravegagen, { read() {}, write: assert.fail }).step(zk), BadArgument);
 });
 
 test("an error has its place", () => {

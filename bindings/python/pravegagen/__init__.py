@@ -31,7 +31,8 @@ from ._call import (
     Sources,
     call,
 )
-from ._module import keep_compiled
+from ._loop import ApiError, Loop
+from ._module import keep_compiled, set_memory_limit
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -39,10 +40,10 @@ if TYPE_CHECKING:
     from .results import Options
 
 __all__ = [
-    "BadArgument", "Blocked", "Claim", "Diagnostic", "Error", "Input", "InternalError", "InvalidInput", "ObjectInfo", "Output", "Rendering",
-    "Report", "Source", "Sources", "Step", "adopt", "bundle", "call", "convert", "crd", "default", "diff", "explain_field", "explain_modes",
-    "explain_survival", "explain_why", "graph", "images", "keep_compiled", "lint", "next_step", "plan", "render", "render_text", "results",
-    "schema", "status", "teardown", "validate", "validate_change", "version",
+    "ApiError", "BadArgument", "Blocked", "Claim", "Diagnostic", "Error", "Input", "InternalError", "InvalidInput", "Loop", "ObjectInfo",
+    "Output", "Rendering", "Report", "Source", "Sources", "Step", "adopt", "bundle", "call", "convert", "crd", "default", "diff",
+    "explain_field", "explain_modes", "explain_survival", "explain_why", "graph", "images", "keep_compiled", "lint", "next_step", "plan",
+    "render", "render_text", "results", "schema", "set_memory_limit", "status", "teardown", "validate", "validate_change", "version",
 ]
 
 
@@ -239,7 +240,7 @@ def next_step(live: Sources, inputs: Sources, **options: Unpack[Options]) -> Ste
     """Return the first step of the plan from the live objects to the inputs.
 
     Progress is derived from the live objects, even after an interrupted step. Call this function again after each step, and whenever a
-    wait is not yet complete.
+    wait is not yet complete. New code should use :class:`Loop`, which also selects the objects to read and evaluates the waits.
 
     :param live: The live objects as kubectl prints them, or an empty list for a first installation.
     :raises Blocked: The change cannot be applied safely. Do not retry until the inputs change.

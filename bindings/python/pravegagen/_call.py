@@ -4,9 +4,10 @@ Left out: how a request reaches the compiler (_module.py), and functions with a 
 """
 from __future__ import annotations
 
+import functools
 import json
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Generic, TypeVar, Union, cast
 
@@ -97,10 +98,20 @@ class Output(Generic[T]):
     objects: tuple[ObjectInfo, ...] = ()  #: the rendered objects
     claims: tuple[Claim, ...] = ()  #: empty unless you pass ``claims=True``
     shape: Any = field(default=None, repr=False, compare=False)  #: the type that :meth:`json` returns
+    as_json: Callable[[], Output[T]] | None = field(default=None, repr=False, compare=False)  #: repeats the command with JSON output
 
     def json(self) -> T:
-        """Parse the text as JSON. Raises ValueError if the output is not JSON."""
-        return cast(T, shaped(self.shape, json.loads(self.text)))
+        """Return the result as parsed JSON.
+
+        If ``text`` is in another format, the command runs again on the same inputs, with JSON output. Raises ValueError if the command
+        has no JSON format.
+        """
+        try:
+            return cast(T, shaped(self.shape, json.loads(self.text)))
+        except json.JSONDecodeError:
+            if self.as_json is None:
+                raise
+        return self.as_json().json()
 
 
 class Error(Exception):
@@ -184,13 +195,19 @@ def _objects(given: Iterable[dict[str, Any]], output: bytes) -> tuple[tuple[Obje
     return tuple(found), output
 
 
+_Overlays = Callable[[Any, list[dict[str, str]]], Any]
 #: What an option is called here when it is not the command's word with underscores.
 _WORDS = {"settings": "set", "old_settings": "old-set", "for_": "for"}
 
 
+def _reusable(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Replaces iterators with lists, so that the options can be sent more than once."""
+    return {name: list(value) if isinstance(value, Iterator) else value for name, value in options.items()}
+
+
 def call(
     action: str, inputs: Sources = (), *, old: Sources | None = None, live: Sources | None = None, objects: bool = False,
-    arguments: Sequence[str] = (), overlays: Callable[[Any, list[dict[str, str]]], Any] | None = None, format: str | None = None,
+    arguments: Sequence[str] = (), overlays: _Overlays | None = None, format: str | None = None,
     **options: Unpack[Options],
 ) -> Output[Any]:
     """Run a CLI command by name, with the same options as the CLI: ``call("plan", new, old=old).json().stages``.
@@ -206,7 +223,7 @@ def call(
     :raises InvalidInput: The inputs have errors.
     :raises BadArgument: The command does not support an option, or the value of an option is invalid.
     """
-    given = {_WORDS.get(name, name.replace("_", "-")): value for name, value in options.items() if value is not None}
+    given = {_WORDS.get(name, name.replace("_", "-")): value for name, value in _reusable(options).items() if value is not None}
     special = (f"{action} --{name}" for name, value in given.items() if value is not False)
     shape = next((RESULTS[name] for name in special if name in RESULTS), RESULTS.get(action))
     output = format or ("json" if shape else None)
@@ -216,8 +233,12 @@ def call(
     line: dict[str, Any] = {"action": action, "options": {**given, "output": output} if output else given, "objects": objects}
     if arguments:
         line["arguments"] = arguments
+    return _run(line, lists, overlays, shape)
+
+
+def _run(line: dict[str, Any], lists: dict[str, list[tuple[str, bytes]]], overlays: _Overlays | None, shape: Any) -> Output[Any]:
     if overlays:
-        lists["overlaid"] = []
+        lists = {**lists, "overlaid": []}
     while True:
         head, came = _answer(line, lists)
         if not head["overlays"] or overlays is None:
@@ -234,4 +255,7 @@ def call(
         raise MemoryError if status == 4 else InternalError(f"internal error in the library (status {status})")
     infos, came = _objects(head["objects"], came)
     claims = tuple(Claim(**claim) for claim in head["claims"])
-    return Output(came.decode(), diagnostics, head["findings"], head["blocked"], infos, claims, shape if output == "json" else None)
+    output = line["options"].get("output")
+    json_line = {**line, "options": {**line["options"], "output": "json"}}
+    as_json = None if output == "json" else functools.partial(_run, json_line, lists, overlays, shape)
+    return Output(came.decode(), diagnostics, head["findings"], head["blocked"], infos, claims, shape if output == "json" else None, as_json)

@@ -146,7 +146,7 @@ def test_what_is_made_for_others() -> None:
         (lambda: pravegagen.explain_field("No.such.field"), pravegagen.InvalidInput),
         (lambda: api.schema("Pod"), pravegagen.InvalidInput),
         (lambda: api.schema(None), TypeError),
-        (lambda: pravegagen.crd("RenderConfig"), pravegagen.InvalidInput),
+        (lambda: pravegagen.crd("Pod"), pravegagen.InvalidInput),
         (lambda: pravegagen.diff(ZK, ZK, old_state="dead"), pravegagen.BadArgument),
         (lambda: pravegagen.diff([], ZK), pravegagen.BadArgument),
         (lambda: pravegagen.bundle(ZK, format="yaml"), pravegagen.BadArgument),
@@ -199,6 +199,35 @@ def test_one_call_for_everything() -> None:
         pravegagen.call("plam", ZK)
     with pytest.raises(pravegagen.BadArgument, match="images has no option slim"):
         pravegagen.images(ZK, slim=True)
+
+
+def test_json_works_with_every_format() -> None:
+    larger = ["ZookeeperCluster.spec.replicas=5"]
+    plan = pravegagen.plan(ZK, (one for one in [ZK]), settings=iter(larger))  # type: ignore[arg-type]
+    assert not plan.text.startswith("{") and plan.json().stages[0].component == "zookeeper"
+    assert pickle.loads(pickle.dumps(plan)).json() == pravegagen.plan(ZK, ZK, settings=larger, format="json").json()
+    assert pravegagen.render_text(ZK).json() == pravegagen.render(ZK).objects
+    assert pravegagen.default(ZK).json()["spec"]["replicas"] == 3
+    assert pravegagen.images(ZK, format="cyclonedx").json()["bomFormat"] == "CycloneDX"
+    with pytest.raises(ValueError):
+        pravegagen.call("init").json()
+
+
+def test_memory_limit() -> None:
+    many = [{**ZK, "metadata": {"name": f"zk{i}", "namespace": "s"}} for i in range(200)]
+    wanted = pravegagen.render_text(ZK).text
+    assert pravegagen.render_text(many).text  # This leaves an idle instance that is larger than the limit.
+    pravegagen.set_memory_limit(8 << 20)
+    try:
+        for inputs in (many, "a: " + "x" * (3 << 20), " " * (9 << 20)):
+            with pytest.raises(MemoryError, match="limit is 8388608 bytes"):
+                pravegagen.render_text(inputs)
+            assert pravegagen.render_text(ZK).text == wanted
+    finally:
+        pravegagen.set_memory_limit(None)
+    assert pravegagen.render_text(many).text
+    with pytest.raises(ValueError):
+        pravegagen.set_memory_limit(0)
 
 
 def test_overlays() -> None:

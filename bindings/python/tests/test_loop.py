@@ -1,0 +1,60 @@
+"""Loop, against the in-memory cluster of tests/api/reconcile."""
+import importlib.util
+import pathlib
+
+import pravegagen
+import pytest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+STACK = ROOT / "examples" / "quickstart.yaml"
+SPEC = importlib.util.spec_from_file_location("memory_cluster", ROOT / "tests/api/reconcile/memory_cluster.py")
+memory_cluster = importlib.util.module_from_spec(SPEC)
+SPEC.loader.exec_module(memory_cluster)
+
+
+def run(loop, cluster, inputs, **options):
+    for _ in range(300):
+        step = loop.step(inputs, namespace="default", **options)
+        if step.state in ("done", "blocked"):
+            return step
+        cluster.tick()
+    pytest.fail(f"the loop does not finish: {step.message}")
+
+
+def test_installs_updates_and_blocks():
+    cluster = memory_cluster.MemoryCluster()
+    loop = pravegagen.Loop(cluster.read, cluster.write)
+    first = loop.preview(iter([STACK]), namespace="default")
+    assert (first.state, first.origin, first.writes[0].verb, cluster.objects) == ("write", "none", "apply", {})
+    assert run(loop, cluster, STACK).state == "done"
+    assert pravegagen.Loop(cluster.read, pytest.fail).step(STACK, namespace="default").state == "done"
+    larger = "BookkeeperCluster.spec.replicas=7"
+    assert loop.preview(STACK, namespace="default", settings=iter([larger])).state == "write"
+    assert run(loop, cluster, STACK, settings=[larger]).state == "done"
+    assert 7 in [one["status"]["readyReplicas"] for one in cluster.all("StatefulSet")]
+    blocked = run(loop, cluster, STACK, settings=[larger, "ZookeeperCluster.spec.replicas=1"])
+    assert blocked.state == "blocked" and blocked.blockers[0].code
+
+
+def test_repeats_a_step_whose_write_failed():
+    attempts = []
+
+    def write(request):
+        attempts.append(request)
+        raise ConnectionError
+
+    loop = pravegagen.Loop(memory_cluster.MemoryCluster().read, write)
+    for _ in range(2):
+        with pytest.raises(ConnectionError):
+            loop.step(STACK, namespace="default")
+    assert attempts[0] == attempts[1]
+
+
+def test_a_failed_read_is_not_an_empty_cluster():
+    def denied(_):
+        raise pravegagen.ApiError(403, "access denied")
+
+    step = pravegagen.Loop(denied, pytest.fail).step(STACK)
+    assert step.state == "blocked" and "access denied" in step.message
+    with pytest.raises(pravegagen.BadArgument, match="returned NoneType"):
+        pravegagen.Loop(lambda _: None, pytest.fail).step(STACK)
