@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Usage: bindings.sh python COMMAND | javascript | wasm
+# Usage: bindings.sh python COMMAND | javascript | pip COMMAND | npm COMMAND | wasm
 #
-# Tests a package as its users install it, with the committed go/pravegagen.wasm. `wasm` tests a module built from the current sources.
+# Tests a package as its users install it, with the committed go/pravegagen.wasm. `wasm` tests the modules built from the current sources.
+# `pip` and `npm` test the pravegagen command that these tools install, against the native COMMAND.
 set -euo pipefail
 
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -22,6 +23,35 @@ test_python() {
     "$input" | cmp - "$stage/expected"
 }
 
+# Usage: test_command COMMAND INSTALL PACKAGE. `INSTALL SOURCE` installs the command as $prefix/bin/pravegagen.
+test_command() {
+  local source prefix tool input=$root/examples/quickstart.yaml
+  export XDG_CACHE_HOME=$stage/cache
+  "$1" render "$input" >"$stage/expected"
+  # These are the only programs on PATH, so an installation that needs a compiler fails.
+  mkdir -- "$stage/path"
+  for tool in git node npm sh; do
+    if type -P "$tool" >/dev/null; then ln -s -- "$(type -P "$tool")" "$stage/path"; fi
+  done
+  cd -- "$stage"
+  for source in "git+file://$root" "$3"; do
+    prefix=$(mktemp -d -p "$stage")
+    "$2" "$source"
+    PATH=$stage/path "$prefix/bin/pravegagen" render "$input" | cmp - "$stage/expected"
+  done
+  python3 -B "$root/tests/cli/launcher.py" "$prefix/bin/pravegagen"
+  python3 -B "$root/tests/cli/run.py" --launcher "$prefix/bin/pravegagen"
+}
+
+install_with_pip() {
+  python3 -m venv "$prefix"
+  PATH=$stage/path "$prefix/bin/pip" install --quiet --disable-pip-version-check "$1"
+}
+
+install_with_npm() {
+  PATH=$stage/path npm install --silent --no-audit --no-fund --global --install-links --prefix "$prefix" "$1"
+}
+
 # The optional argument is a module that replaces the committed one.
 test_javascript() {
   npm pack --silent --pack-destination "$stage"
@@ -40,11 +70,20 @@ test_wasm() {
   echo "The module has $size bytes compressed; the limit is 1100000."
   ((size <= 1100000))
   cmp --quiet -- "$module" go/pravegagen.wasm || test_javascript "$module"
+  cd -- "$root"
+  if ! cmp --quiet -- "${module%/*}/pravegagen-cli.wasm" bindings/pravegagen-cli.wasm; then
+    mkdir -- "$stage/js"
+    cp -- package.json "${module%/*}/pravegagen-cli.wasm" "$stage"
+    cp -- bindings/js/cli.js "$stage/js"
+    python3 -B tests/cli/run.py --launcher "$stage/js/cli.js"
+  fi
 }
 
 case ${1-} in
   python) test_python "$2" ;;
   javascript) test_javascript ;;
+  pip) python3 -m hatchling build -t wheel -d "$stage" && test_command "$2" install_with_pip "$stage"/*.whl ;;
+  npm) npm pack --silent --pack-destination "$stage" && test_command "$2" install_with_npm "$stage"/*.tgz ;;
   wasm) test_wasm ;;
-  *) echo "usage: bindings.sh python COMMAND | javascript | wasm" >&2; exit 2 ;;
+  *) echo "usage: bindings.sh python COMMAND | javascript | pip COMMAND | npm COMMAND | wasm" >&2; exit 2 ;;
 esac

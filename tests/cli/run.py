@@ -1,4 +1,4 @@
-"""run.py [--update] PRAVEGAGEN [CASE…]: runs the cases of the command line and compares what comes of them.
+"""run.py [--update|--launcher] PRAVEGAGEN [CASE…]: runs the cases of the command line and compares what comes of them.
 
 A case is a file cases/NAME.case: a comment that says what it shows, then sections, each begun by a line "=== HEAD":
 
@@ -15,11 +15,15 @@ No case reaches a Kubernetes cluster: for kubectl stands the case's own file of 
 
 Everything is compared byte for byte. In scripts and expectations @VERSION@ stands for the version. --update writes what
 came into exit, stdout, stderr and after; it is refused where CI=true, since there nobody reads what it wrote.
+
+With --launcher, PRAVEGAGEN is the command that pip or npm installs. A case is skipped if launcher_obstacle() names a reason, or if it uses
+kubectl or Jsonnet and the command answers that this requires the native build.
 """
 import difflib
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -27,6 +31,8 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 CASES = os.path.join(HERE, "cases")
 HEADS = ("file", "stdin", "run", "exit", "stdout", "stderr", "after", "limited")
+NATIVE_FEATURE = re.compile(r"kubectl|jsonnet|overlay|pravegagen (apply|status)|--apply|--from-cluster")
+NATIVE_ONLY = "requires the native build"
 
 
 class CaseError(Exception):
@@ -151,10 +157,26 @@ def check(runner, path, update):
     return lines
 
 
+def launcher_obstacle(tool, text):
+    """Returns the reason why a launcher cannot run the case, or None."""
+    if "\n=== limited\n" in text:
+        return "it limits the address space, of which WebAssembly reserves gigabytes"
+    if re.search(r"mkfifo.*--watch", text, re.DOTALL):
+        return f"--watch {NATIVE_ONLY}"
+    if "Bad file descriptor" in text and os.path.realpath(tool).endswith(".js"):
+        return "Node.js replaces a closed standard stream with /dev/null"
+    return None
+
+
 def main(documentation=__doc__, cases=CASES, programs=None, environment=None):
     words = sys.argv[1:]
     update = "--update" in words
-    words = [w for w in words if w != "--update"]
+    launcher = "--launcher" in words
+    if launcher:
+        # Each case has its own home directory, but they share the compiled module.
+        environment = {name: os.environ[name] for name in ["XDG_CACHE_HOME"] if name in os.environ}
+        programs = {"node": shutil.which("node")} if shutil.which("node") else None
+    words = [w for w in words if w not in ("--update", "--launcher")]
     if not words:
         print(documentation)
         return 2
@@ -170,7 +192,12 @@ def main(documentation=__doc__, cases=CASES, programs=None, environment=None):
     left_out = 0
     sanitized = b"__asan_init" in pathlib.Path(words[0]).read_bytes()
     for name in names:
-        if sanitized and "\n=== limited\n" in pathlib.Path(cases, name + ".case").read_text(encoding="utf-8"):
+        text = pathlib.Path(cases, name + ".case").read_text(encoding="utf-8")
+        if launcher and (reason := launcher_obstacle(words[0], text)):
+            print(f"{name}: skipped, because {reason}")
+            left_out += 1
+            continue
+        if sanitized and "\n=== limited\n" in text:
             print(f"{name}: left out, for its limit of memory")
             left_out += 1
             continue
@@ -178,11 +205,14 @@ def main(documentation=__doc__, cases=CASES, programs=None, environment=None):
             lines = check(runner, os.path.join(cases, name + ".case"), update)
         except (CaseError, OSError, subprocess.TimeoutExpired) as e:
             lines = [str(e)]
-        if lines:
+        if launcher and NATIVE_FEATURE.search(text) and any(line.startswith("+") and NATIVE_ONLY in line for line in lines):
+            print(f"{name}: skipped, because it {NATIVE_ONLY}")
+            left_out += 1
+        elif lines:
             failed += 1
             print(f"{name}:")
             print("\n".join("  " + line for line in lines))
-    print(f"{len(names) + len(strays) - failed - left_out} passed, {failed} failed")
+    print(f"{len(names) + len(strays) - failed - left_out} passed, {failed} failed" + (f", {left_out} skipped" if left_out else ""))
     return 1 if failed or not names else 0
 
 

@@ -1,0 +1,74 @@
+"""launcher.py PRAVEGAGEN: tests the behavior that only the command from pip or npm has, and streams that the cases cannot set up."""
+import os
+import pathlib
+import resource
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+TOOL = os.path.abspath(sys.argv.pop(1))
+INPUT = pathlib.Path(__file__).resolve().parents[2] / "examples" / "quickstart.yaml"
+
+
+class Launcher(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.work = pathlib.Path(directory.name)
+
+    def run_tool(self, *words, **environment):
+        return subprocess.run([TOOL, *words], cwd=self.work, env={**os.environ, **environment}, capture_output=True, check=False)
+
+    def test_missing_features_name_the_native_build(self):
+        (self.work / "a.jsonnet").write_text("{}")
+        for words in (["apply", INPUT], ["teardown", "--apply", INPUT], ["status"], ["plan", "--from-cluster", INPUT],
+                      ["diff", "--from-cluster", INPUT], ["status", "--watch", "--live", INPUT, INPUT], ["jsonnet", "a.jsonnet"],
+                      ["render", "--overlay=a.jsonnet", INPUT], ["render", "--overlay=a.jsonnet", "--fleet", INPUT.parent / "gallery", "--out=out"]):
+            with self.subTest(words):
+                done = self.run_tool(*words)
+                self.assertEqual((done.returncode, done.stdout), (2, b""))
+                self.assertIn(b"requires the native build", done.stderr)
+
+    def test_a_second_run_is_fast(self):
+        """CPU time is measured, because other tests run at the same time."""
+        self.run_tool("version")
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        self.assertEqual(self.run_tool("render", INPUT).returncode, 0)
+        after = resource.getrusage(resource.RUSAGE_CHILDREN)
+        self.assertLess(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, 0.5)
+
+    def test_a_damaged_or_unusable_cache_is_ignored(self):
+        wanted = self.run_tool("render", INPUT).stdout
+        for path in pathlib.Path(os.environ["XDG_CACHE_HOME"]).glob("wasmtime/modules/*/*"):
+            path.write_bytes(path.read_bytes()[: path.stat().st_size // 2])
+        (self.work / "file").touch()
+        for environment in ({}, {"XDG_CACHE_HOME": str(self.work / "file" / "cache")}):
+            done = self.run_tool("render", INPUT, **environment)
+            self.assertEqual((done.returncode, done.stdout, done.stderr), (0, wanted, b""))
+
+    def test_non_blocking_pipes(self):
+        """The input arrives late, and the output is larger than the buffer of a pipe."""
+        for words in (["render", "-"], ["crd"]):
+            (source, feed), (drain, sink) = os.pipe(), os.pipe()
+            os.set_blocking(source, False)
+            os.set_blocking(sink, False)
+            with subprocess.Popen([TOOL, *words], stdin=source, stdout=sink) as process, open(drain, "rb") as output:
+                os.close(sink)
+                time.sleep(2)
+                os.write(feed, INPUT.read_bytes())
+                os.close(feed)
+                self.assertEqual(output.read(), self.run_tool(*(INPUT if word == "-" else word for word in words)).stdout)
+            os.close(source)
+            self.assertEqual(process.returncode, 0)
+
+    def test_the_system_interprets_paths(self):
+        (self.work / "län k.yaml").symlink_to(INPUT)
+        wanted = self.run_tool("render", INPUT).stdout
+        self.assertEqual(self.run_tool("render", "län k.yaml").stdout, wanted)
+        self.assertEqual(subprocess.check_output(["bash", "-c", '"$0" render <(cat "$1")', TOOL, INPUT]), wanted)
+
+
+if __name__ == "__main__":
+    unittest.main()
