@@ -8,20 +8,21 @@ if grep -q "^server\.$id=.*:participant" <<<"$members"; then
     exit 0
 fi
 if grep -q '^server\.' <<<"$members"; then
-    # It follows the others, and has no vote yet.
+    # This member follows the leader but is not a voter yet, so add it as one.
     member=$(hostname -s).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant
     timeout 25 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" reconfig -add "server.$id=$member;$CLIENT_PORT"
     exit 1
 fi
-# No majority, no service. When all are started anew, the next pod waits for this one, so it is ready while too few are there.
+# There is no quorum. After a full restart, the StatefulSet starts the next pod only when this one is ready.
+# So report ready while too few pods exist to form a quorum.
 all=0
-there=0
+existing=0
 while IFS='.=:' read -r _ member name _; do
     all=$((all + 1))
     if getent hosts "$name.$DOMAIN" >/dev/null; then
-        there=$((there + 1))
+        existing=$((existing + 1))
     elif [ "$member" -le "$id" ]; then
         exit 1
     fi
 done < <(grep '^server\.' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)")
-[ $((there * 2)) -le "$all" ]
+[ $((existing * 2)) -le "$all" ]

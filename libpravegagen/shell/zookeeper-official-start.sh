@@ -6,8 +6,8 @@ host=$(hostname -s)
 id=$((${host##*-} + 1))
 members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg 2>/dev/null) || true
 if ! grep -qsx "$id" /data/myid || ! grep -qs "^server\.$id=" "$members"; then
-    # A new volume, or that of a member that is in the ensemble no more. This list has no version, so that of any other member takes its
-    # place. It names all, since by itself alone a member that has lost its volume would begin an empty ensemble beside the others.
+    # The volume is new, or its member has left the ensemble. Write a member list without a version, so that a running ensemble replaces it.
+    # The list includes all members. Otherwise, a member that lost its volume would start a separate, empty ensemble.
     rm -rf /data/conf /data/zoo.cfg.dynamic*
     mkdir /data/conf
     members=/data/zoo.cfg.dynamic
@@ -22,7 +22,7 @@ fi
 } >/data/conf/new.cfg
 mv /data/conf/new.cfg /data/conf/zoo.cfg
 cp /conf/log*.* /conf/ready.sh /data/conf
-# Pods come back with other addresses, and Java keeps the old one for half a minute, and that a name had none for ten seconds.
+# A recreated pod has a new IP address. By default, Java caches DNS answers for 30 seconds and failed lookups for 10 seconds.
 printf 'networkaddress.cache.%s\n' ttl=5 negative.ttl=0 >/data/conf/java.security
 export SERVER_JVMFLAGS="-Djava.security.properties=/data/conf/java.security $SERVER_JVMFLAGS"
 exec zkServer.sh --config /data/conf start-foreground

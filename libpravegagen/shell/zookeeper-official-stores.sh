@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A server sees by their names that stores have changed, and the kubelet changes what the names lead to.
+# ZooKeeper watches the keystore file names, but the kubelet only changes the ..data link. Recreate the links to trigger a reload.
 if [[ ! -L __SEEN__/renewed || $(readlink __SEEN__/renewed) != $(readlink __MOUNTED__/..data) ]]; then
     mkdir -p __SEEN__
     ln -sf __MOUNTED__/*.jks __SEEN__

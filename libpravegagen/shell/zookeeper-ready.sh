@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# With TLS the server closes every connection until it follows a leader, so it cannot be asked `ruok` before. A voter is ready when
-# its port is open: the others need its name to find a majority. Who is no voter yet is for the image's script.
+# With TLS, the server does not answer `ruok` until there is a quorum, and a quorum needs the DNS names of ready pods.
+# So a voter is ready when its port is open. The image's own probe handles a member that is not a voter yet.
 # shellcheck source=/dev/null
 . /conf/env.sh
 (exec 3<>"/dev/tcp/localhost/$CLIENT_PORT") || exit 1

@@ -1,11 +1,11 @@
 # shellcheck shell=bash
 if ! getent hosts __HEADLESS_SERVICE__; then
-    getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }
-    echo 'no ensemble yet'
+    getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
+    echo 'the ensemble is not running yet, so there is no size to update'
     exit 0
 fi
 until timeout 10 bash -c __SEND_SRVR__ | grep -q '^Mode: '; do
-    echo 'waiting for the ensemble'
+    echo 'waiting for the ensemble to have a quorum'
     sleep 5
 done
 zk() { timeout 60 zkCli.sh -server __SERVER__ "$@"; }
@@ -18,11 +18,11 @@ for _ in 1 2 3 4 5 6; do
     members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
     surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
     [ -z "$members" ] || [ -n "$surplus" ] || exit 0
-    silent=
+    unreachable=
     while read -r id host port; do
-        [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || silent+=${silent:+,}$id
+        [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || unreachable+=${unreachable:+,}$id
     done <<<"$surplus"
-    [ -z "$silent" ] || zk reconfig -remove "$silent"
+    [ -z "$unreachable" ] || zk reconfig -remove "$unreachable"
     sleep 5
 done
-[ -n "$members" ] && [ -z "$silent" ]
+[ -n "$members" ] && [ -z "$unreachable" ]

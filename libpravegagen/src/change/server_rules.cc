@@ -10,6 +10,7 @@
 #include "model/zookeeper_ports.h"
 #include "program/kinds.h"
 #include "resources/version.h"
+#include "resources/zookeeper_image.h"
 #include "rules/operator_status.h"
 #include "text/trim.h"
 
@@ -33,6 +34,10 @@ FieldPath option_field(Product product, std::string_view name) {
 std::string option_value(const Setting& setting) {
   if (setting.origin.kind != effective::Origin::Kind::image) return "\"" + setting.value + "\"";
   return setting.value.empty() ? "unset" : "the default \"" + setting.value + "\"";
+}
+
+std::string_view stated_zookeeper_version(const ComparedObject& workload) {
+  return at(workload.tree, {"metadata", "annotations"}).text_at(kZookeeperVersionAnnotation);
 }
 
 class ServerRules {
@@ -66,9 +71,17 @@ class ServerRules {
             ? std::any_of(workloads.begin(), workloads.end(), [&](const auto* one) { return comparison_.input.is_rolling_out(*one); })
             : status.is_between_versions() && new_.version == status.last_good_version;
     if (is_unfinished) return;
-    const std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
+    std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
+    std::string desired = new_.version;
+    // If either side states its ZooKeeper version, the two tags cannot be compared with each other.
+    const std::string_view old_stated = stated_zookeeper_version(old_workload_);
+    const std::string_view new_stated = stated_zookeeper_version(workload_);
+    if (!old_stated.empty() || !new_stated.empty()) {
+      running = zookeeper_version(old_stated, running);
+      desired = zookeeper_version(new_stated, desired);
+    }
     const auto before = normalize_version(running);
-    const auto after = normalize_version(new_.version);
+    const auto after = normalize_version(desired);
     if (!before || !after || !is_version_below(*after, *before)) return;
     report({Verdict::forbidden, Code::downgrade, "",
             concat({"downgrading the cluster from version ", *before, " to ", *after,
@@ -218,6 +231,8 @@ class ServerRules {
                     option_field(new_.product, name)};
     if (key == kLedgerDirectories.option) {
       if (!explain_directories(property, before.value, after.value, finding)) return;
+    } else if (key == "dataLogDir") {
+      explain_log_directory(finding);
     } else if (key == kLedgerStorageOption) {
       finding.message += "the new storage implementation cannot read the bookies' existing data, so ledger recovery can lose entries";
       finding.hint += concat({"; or ", kNewBookies});
@@ -228,6 +243,17 @@ class ServerRules {
                              : "it is immutable after the cluster's first start";
     }
     report(std::move(finding));
+  }
+
+  void explain_log_directory(Finding& finding) const {
+    finding.message += "ZooKeeper does not move its transaction log, so the servers would not find their latest transactions";
+    const std::size_t before = claim_templates(old_workload_).size();
+    const std::size_t after = claim_templates(workload_).size();
+    if (before != after && before > 0 && after > 0) {
+      finding.field = {"spec", "persistence", "dataLogVolumeClaimTemplate"};
+      finding.hint = concat({before < after ? "remove" : "restore", " spec.persistence.dataLogVolumeClaimTemplate"});
+    }
+    if (before <= after) finding.hint += "; or move the log files, as described under \"Transaction log volume\" in the manual";
   }
 
   // Completes the finding about the ledger directories. Returns false if the change needs none.

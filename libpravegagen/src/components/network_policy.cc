@@ -7,6 +7,7 @@ namespace pvg {
 namespace {
 
 Value peer(const NetworkPeerModel& model) {
+  if (!model.verbatim.is_null()) return model.verbatim;
   if (!model.cidr.empty()) return Value::map({{"ipBlock", Value::map({{"cidr", model.cidr}})}});
   Value out{Value::Map()};
   if (model.any_namespace) {

@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view kDataVolume = "data";
 constexpr std::string_view kConfigVolume = "conf";
 
-// zookeeper-operator pkg/zk/generators.go makeZkPodSpec: here the user's containers and mounts come before ours.
+// zookeeper-operator pkg/zk/generators.go makeZkPodSpec: the user's mounts come before the generated ones.
 kube::Container zookeeper_container(const ZookeeperModel& model, kube::PodSpec& pod) {
   const PodPassThrough& user = model.workload.pass_through;
   kube::Container container = build::container(names::kZookeeperContainer, model.workload);
@@ -22,6 +22,7 @@ kube::Container zookeeper_container(const ZookeeperModel& model, kube::PodSpec& 
   build::append_user(container.env, user.extra_env);
   build::append_user(container.volume_mounts, user.extra_mounts);
   container.volume_mounts.emplace_back(build::mount(kDataVolume, "/data"));
+  if (model.log_claim) container.volume_mounts.emplace_back(build::mount(model.log_claim->name, model.log_directory));
   container.volume_mounts.emplace_back(build::mount(kConfigVolume, "/conf"));
   build::add_secret_properties(model.workload, pod, container);
   build::mount_scratch(model.workload, pod, container);
@@ -34,19 +35,23 @@ kube::PodTemplate zookeeper_pod(const ZookeeperModel& model) {
   const PodPassThrough& user = model.workload.pass_through;
   kube::PodTemplate pod = build::pod(model.workload);
   pod.metadata.generate_name = model.pod_generate_name;
-  build::append_user(pod.spec.containers, user.extra_containers);
+  if (model.sidecars_first) build::append_user(pod.spec.containers, user.extra_containers);
   build::append_user(pod.spec.volumes, user.extra_volumes);
   if (!model.claim) {
     pod.spec.volumes.emplace_back(kube::Volume{std::string(kDataVolume), kube::EmptyDirSource{model.empty_dir}});
   }
   pod.spec.volumes.emplace_back(kube::Volume{std::string(kConfigVolume), kube::ConfigMapSource{model.config.name, {}, {}}});
   pod.spec.containers.emplace_back(zookeeper_container(model, pod.spec));
+  if (!model.sidecars_first) build::append_user(pod.spec.containers, user.extra_containers);
   return pod;
 }
 
 kube::StatefulSet stateful_set(const ZookeeperModel& model) {
   kube::StatefulSet set = build::stateful_set(model.workload, model.headless.name, zookeeper_pod(model));
-  if (model.claim) set.claim_templates = build::claim_templates({*model.claim});
+  std::vector<ClaimModel> claims;
+  if (model.claim) claims.push_back(*model.claim);
+  if (model.log_claim) claims.push_back(*model.log_claim);
+  set.claim_templates = build::claim_templates(claims);
   return set;
 }
 

@@ -44,7 +44,10 @@ void check_data_directories(const CheckedServer& server) {
     const std::string_view problem = volume_problem(server, directory.volume);
     const Cause cause = problem.empty() ? Cause() : server.cause_of_volume(directory);
     if (!cause) continue;
-    const std::string_view hint = config.product == Product::zookeeper
+    const bool needs_claim = directory.property == "dataLogDir" && kind == Volume::Kind::container && server.is_hardened();
+    const std::string_view hint = needs_claim ? "set spec.persistence.dataLogVolumeClaimTemplate, which gives each server a "
+                                                "PersistentVolumeClaim for this directory; or keep the directory under /data"
+                                  : config.product == Product::zookeeper
                                       ? "keep the directory under /data, which is on each server's own PersistentVolumeClaim"
                                   : config.product == Product::bookkeeper
                                       ? "list the directory in spec.options, which gives it a PersistentVolumeClaim in each pod, "
@@ -76,13 +79,12 @@ void check_host_network(const CheckedServer& server) {
 // Returns the field that replaces a variable of the official ZooKeeper image's entrypoint.
 std::string_view replacement_of(std::string_view variable) {
   constexpr std::pair<std::string_view, std::string_view> kReplacements[] = {
-      {"ZOO_4LW_COMMANDS_WHITELIST",
-       "remove this variable; the generated zoo.cfg allows a fixed list of commands, which an overlay can change"},
+      {"ZOO_4LW_COMMANDS_WHITELIST", "list the commands in spec.config.fourLetterWords instead"},
       {"ZOO_ADMINSERVER_ENABLED", "set admin.enableServer in spec.config.additionalConfig instead"},
       {"ZOO_AUTOPURGE_PURGEINTERVAL", "set spec.config.autoPurgePurgeInterval instead"},
       {"ZOO_AUTOPURGE_SNAPRETAINCOUNT", "set spec.config.autoPurgeSnapRetainCount instead"},
       {"ZOO_DATA_DIR", "remove this variable; the data is always in /data, on the volume of spec.persistence"},
-      {"ZOO_DATA_LOG_DIR", "set dataLogDir in spec.config.additionalConfig instead"},
+      {"ZOO_DATA_LOG_DIR", "set spec.persistence.dataLogVolumeClaimTemplate instead"},
       {"ZOO_HEAP_SIZE", "set the variable ZK_SERVER_HEAP instead"},
       {"ZOO_INIT_LIMIT", "set spec.config.initLimit instead"},
       {"ZOO_MAX_CLIENT_CNXNS", "set spec.config.maxClientCnxns instead"},
@@ -115,7 +117,7 @@ void check_zookeeper_variable(const CheckedServer& server, const Setting& variab
     report(server.run, cause, Severity::warning, Code::ignored_value,
            name + " has no effect: only an image's entrypoint reads it, and the pod runs its own start script instead",
            std::string(replacement_of(name)), is_secret_key(name));
-  } else if (server.config.image_kind == ImageKind::official_zookeeper || server.config.release) {
+  } else if (server.config.image_kind == ImageKind::official_zookeeper || server.config.version == "0.2.15") {
     report(server.run, cause, Severity::warning, Code::ignored_value, name + " has no effect: this image's start script does not read it",
            "remove this variable");
   } else if (server.is_hardened()) {

@@ -31,7 +31,7 @@ std::int64_t bundled_bookkeeper(std::int64_t pravega) {
   return pravega >= release_number(7) ? release_number(9, 2) : release_number(7, 3);
 }
 
-void identify_image(ServerConfig& server) {
+void identify_image(const Value& workload, ServerConfig& server) {
   server.image = server.container->text_at("image");
   server.version = parse_image(server.image).tag;
   std::string_view repository = std::string_view(server.image).substr(0, server.image.find('@'));
@@ -43,8 +43,8 @@ void identify_image(ServerConfig& server) {
     const bool is_official = is_official_zookeeper(repository, server.version) ||
                              std::ranges::count(items(at(*server.container, "command")), Value("/conf/zookeeperStart.sh")) > 0;
     server.image_kind = is_official ? ImageKind::official_zookeeper : ImageKind::pravega_zookeeper;
-    if (is_official) server.release = release_of(server.version, 3);
-    if (!is_official && server.version == "0.2.15") server.release = release_number(7, 1);
+    const std::string_view stated = at(workload, {"metadata", "annotations"}).text_at(kZookeeperVersionAnnotation);
+    server.release = release_of(zookeeper_version(stated, server.version), 3);
   } else if (is_apache_bookkeeper(repository, server.version)) {
     server.image_kind = ImageKind::apache_bookkeeper;
     server.release = release_of(server.version, 4);
@@ -257,7 +257,7 @@ std::optional<ServerConfig> server_config(const Value& workload, std::string_vie
     server.component = name == names::kControllerContainer ? Component::controller : Component::segment_store;
     server.product = Product::pravega;
   }
-  identify_image(server);
+  identify_image(workload, server);
   server.environment = environment_of(*container, find, server.unread);
   run_start_script(server, find);
 

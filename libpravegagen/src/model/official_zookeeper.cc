@@ -29,18 +29,4 @@ std::string official_zookeeper_stores(std::string_view mounted, std::string_view
   return "\n" + shell_script(kScript, {{"__MOUNTED__", std::string(mounted)}, {"__SEEN__", std::string(seen)}});
 }
 
-std::string official_zookeeper_logging() {
-  return R"(<configuration>
-  <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder>
-      <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern>
-    </encoder>
-  </appender>
-  <root level="INFO">
-    <appender-ref ref="CONSOLE"/>
-  </root>
-</configuration>
-)";
-}
-
 }  // namespace pvg::scripts

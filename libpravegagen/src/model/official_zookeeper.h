@@ -1,8 +1,8 @@
-// The scripts by which members run in ZooKeeper's official image, which has none for an ensemble that changes. They need bash,
-// coreutils, grep, sed, getent and ZooKeeper's own programs.
+// The scripts that run ZooKeeper's official image, which has no scripts for resizing an ensemble. They need bash, coreutils, grep, sed,
+// getent and ZooKeeper's own programs.
 //
-// Volumes are laid out as the operator's image does it, and its scripts can read the whole ConfigMap: while an ensemble goes from one
-// image to the other, members of both kinds are started with it.
+// The volumes have the same layout as with pravega/zookeeper, and that image's scripts work with the same ConfigMap. During a switch from
+// one image to the other, members of both kinds start with it.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,17 @@
 
 namespace pvg::scripts {
 
-// Its file is named as that of the operator's image, by which env.sh knows a start (zookeeper_moved).
+// The file has the same name as the start script of pravega/zookeeper, because env.sh recognizes a start by that name.
 [[nodiscard]] std::string official_zookeeper_start();
 
-// Makes a voter of a member that has joined. The start copies it to /data/conf: the ConfigMap is another one already when an ensemble goes
-// back to the operator's image.
+// The readiness probe, which also promotes a new member to a voter. The start script copies it to /data/conf, because the ConfigMap no
+// longer contains it during a switch back to pravega/zookeeper.
 [[nodiscard]] std::string official_zookeeper_ready();
 
-// Whether the server answers at all, which takes no majority.
+// The liveness probe. It passes if the server responds, even without a quorum.
 [[nodiscard]] std::string official_zookeeper_live(std::int32_t client_port);
 
-// The end of env.sh, with TLS: has the server take up stores that were renewed.
+// With TLS, the last part of env.sh. It makes the server reload renewed keystores.
 [[nodiscard]] std::string official_zookeeper_stores(std::string_view mounted, std::string_view seen);
-
-// logback.xml, which servers read since 3.8.
-[[nodiscard]] std::string official_zookeeper_logging();
 
 }  // namespace pvg::scripts

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string_view>
 
+#include "model/shell_template.h"
 #include "text/trim.h"
 #include "text/utf8.h"
 #include "value/text_appender.h"
@@ -65,7 +66,11 @@ std::string zoo_cfg(const ZookeeperConfig& config, const ZookeeperPorts& ports, 
       line(out, properties_text(trim(key), " \t\f=:#!"), properties_text(value, ""));
     }
   }
-  line(out, "4lw.commands.whitelist", "cons, envi, conf, crst, srvr, stat, mntr, ruok");
+  std::string commands = "cons, envi, conf, crst, srvr, stat, mntr, ruok";
+  for (const std::string& word : value_or_empty(config.four_letter_words)) {
+    if (commands.find(word) == std::string::npos) commands += ", " + word;
+  }
+  line(out, "4lw.commands.whitelist", commands);
   line(out, "dataDir", "/data");
   line(out, "standaloneEnabled", "false");
   line(out, "reconfigEnabled", "true");
@@ -130,6 +135,28 @@ std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnviron
   line(out, "CLUSTER_SIZE", std::int64_t{environment.size});
   out.finish();
   return text;
+}
+
+std::string zookeeper_before_start(std::string_view jvm_options) {
+  constexpr std::string_view kScript =
+#include "shell/zookeeper-before-start.sh.inc"
+      ;
+  return shell_script(kScript, {{"__OPTIONS__", std::string(jvm_options)}});
+}
+
+std::string zookeeper_logback(std::string_view level) {
+  return concat({R"(<configuration>
+  <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder>
+      <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern>
+    </encoder>
+  </appender>
+  <root level=")",
+                 level, R"(">
+    <appender-ref ref="CONSOLE"/>
+  </root>
+</configuration>
+)"});
 }
 
 TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports, const ZookeeperEnvironment& environment,

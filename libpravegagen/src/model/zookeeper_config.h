@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "resources/zookeeper_cluster.h"
 #include "schema/table.h"
@@ -34,5 +35,12 @@ enum class ZooCfgText : std::uint8_t { escaped, verbatim };
 [[nodiscard]] TextMap zookeeper_config_data(const ZookeeperConfig& config, const ZookeeperPorts& ports,
                                             const ZookeeperEnvironment& environment, ZooCfgText text = ZooCfgText::escaped);
 [[nodiscard]] std::string zookeeper_env_sh(const ZookeeperPorts& ports, const ZookeeperEnvironment& environment);
+
+// The part of env.sh that runs only for a start script. It adds JVM options, refuses to start a server without its transaction log,
+// and makes a member join again if it is missing from its own member list.
+[[nodiscard]] std::string zookeeper_before_start(std::string_view jvm_options);
+
+// A configuration for logback, which ZooKeeper uses from version 3.8 on. Without one, it logs at the level DEBUG.
+[[nodiscard]] std::string zookeeper_logback(std::string_view level);
 
 }  // namespace pvg

@@ -13,7 +13,6 @@
 #include "resolve/pod_parts.h"
 #include "resources/memory.h"
 #include "resources/object_names.h"
-#include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/quantity.h"
@@ -27,6 +26,7 @@ using hardened::App;
 constexpr std::string_view kZookeeperComponent = "zookeeper";
 constexpr std::string_view kSizeComponent = "zookeeper-size";
 constexpr std::string_view kHeapVariable = "ZK_SERVER_HEAP";  // MB
+constexpr std::string_view kLogDirectoryOption = "dataLogDir";
 // Up to 50 s to leave the ensemble, then the server's own stop.
 constexpr std::int64_t kZookeeperGraceSeconds = 60;
 // The readiness probe of pravega/zookeeper can pass before a restarted member has synchronized with the leader.
@@ -91,6 +91,7 @@ void harden_zookeeper_pod(const ZookeeperResource& resource, const Platform& pla
   const ZookeeperPodPolicy& pod = value_or_empty(spec.pod);
   const ZookeeperImage& image = value_or_empty(spec.image);
   workload.image = {image_on(platform, value_or_empty(image.repository), value_or_empty(image.tag)), value_or_empty(image.pull_policy)};
+  if (image.version) workload.object_annotations.set(kZookeeperVersionAnnotation, *image.version);
   PodPassThrough& user = workload.pass_through;
   user.init_containers = hardened::pass_through(spec.init_containers, "[]Container");
   user.extra_containers = hardened::pass_through(spec.containers, "[]Container");
@@ -183,6 +184,20 @@ void harden_zookeeper_storage(const ZookeeperResource& resource, ZookeeperModel&
                            value_or_empty(persistence.annotations),
                            hardened::claim_spec(hardened::pass_through(persistence.spec, "PersistentVolumeClaimSpec"), "20Gi"),
                            true};
+  if (!persistence.data_log_volume_claim_template) return;
+  model.log_claim = model.claim;
+  model.log_claim->name = "datalog";
+  model.log_claim->spec =
+      hardened::claim_spec(hardened::pass_through(persistence.data_log_volume_claim_template, "PersistentVolumeClaimSpec"), "10Gi");
+  const TextMap& options = value_or_empty(value_or_empty(spec.config).additional_config);
+  const auto directory = options.find(kLogDirectoryOption);
+  model.log_directory = directory == options.end() ? "/datalog" : directory->second;
+}
+
+// Whether a rebuild of pravega/zookeeper can contain ZooKeeper 3.8 or later. The operator's own releases contain older versions.
+bool may_use_logback(const ZookeeperImage& image) {
+  if (!image.version && value_or_empty(image.tag).starts_with("0.2.")) return false;
+  return !is_zookeeper_below(zookeeper_version(image), "3.8.0");
 }
 
 void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& ports, ZookeeperModel& model) {
@@ -195,10 +210,9 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   environment.cluster = resource.name;
   environment.size = model.workload.replicas;
   ZookeeperConfig config = value_or_empty(resource.spec.config);
-  if (resource.spec.tls) {
-    if (!config.additional_config) config.additional_config.emplace();
-    config.additional_config->merge(hardened::zookeeper_tls_lines(resource.spec));
-  }
+  if (!config.additional_config) config.additional_config.emplace();
+  config.additional_config->merge(hardened::zookeeper_tls_lines(resource.spec));
+  if (model.log_claim) config.additional_config->set(kLogDirectoryOption, model.log_directory);
   model.config = {names::zookeeper_config(resource.name), model.workload.labels.object, zookeeper_config_data(config, ports, environment)};
   // The size and the scripts stay out of the checksum: neither a change of scale nor a better script shall roll the ensemble.
   environment.size = 0;
@@ -206,7 +220,14 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   rolling.set("env.sh", zookeeper_env_sh(ports, environment));
   model.workload.pod_annotations = value_or_empty(value_or_empty(resource.spec.pod).annotations);
   model.workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
-  model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_moved());
+  std::string_view logging_option;
+  if (!is_official_zookeeper(resource.spec) && may_use_logback(value_or_empty(resource.spec.image))) {
+    // Some start scripts copy these two files and fail without them. Others do not put them on the class path.
+    model.config.data.set("logback.xml", zookeeper_logback("INFO"));
+    model.config.data.set("logback-quiet.xml", zookeeper_logback("ERROR"));
+    logging_option = " -Dlogback.configurationFile=/conf/logback.xml";
+  }
+  model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_moved() + zookeeper_before_start(logging_option));
   model.config.data.set("pre-stop.sh", scripts::zookeeper_pre_stop(is_official_zookeeper(resource.spec)));
 }
 
@@ -223,14 +244,13 @@ void resolve_commands(const ZookeeperResource& resource, std::int32_t client_por
   model.workload.liveness.command = {"bash", "-c", scripts::official_zookeeper_live(client_port)};
   model.config.data.set("zookeeperStart.sh", scripts::official_zookeeper_start());
   model.config.data.set("ready.sh", scripts::official_zookeeper_ready());
-  model.config.data.set("logback.xml", scripts::official_zookeeper_logging());
+  model.config.data.set("logback.xml", zookeeper_logback("INFO"));
 }
 
 // ZooKeeper reloads the certificate of its client port from version 3.8.5 on. A tag such as "3.8" may be older than that.
 void restart_members_on_renewal(const ZookeeperClusterSpec& spec, ZookeeperModel& model) {
   if (!spec.tls) return;
-  const std::string& tag = value_or_empty(value_or_empty(spec.image).tag);
-  if (is_official_zookeeper(spec) && !is_version_below(tag.substr(0, tag.find_first_of("-@")) + ".0", "3.8.5")) return;
+  if (is_official_zookeeper(spec) && !is_zookeeper_below(zookeeper_version(value_or_empty(spec.image)), "3.8.5")) return;
   constexpr std::string_view kReadSettings = ". /conf/env.sh\n";
   std::string ready = model.config.data.at("ready.sh");
   ready.insert(ready.find(kReadSettings) + kReadSettings.size(), hardened::zookeeper_certificate_restart());

@@ -244,8 +244,9 @@ Facts facts_of(const ZookeeperModel& model) {
     if (mebibytes) add_heap(*mebibytes * kMebi, facts);
   }
   if (model.claim) {
-    add_claims(workload, "data", names::claims_pattern(model.claim->name, names::quoted_pattern(workload.name)),
-               storage_of(model.claim->spec), facts);
+    const std::string templates = model.log_claim ? or_pattern({model.claim->name, model.log_claim->name}) : model.claim->name;
+    add_claims(workload, "data", names::claims_pattern(templates, names::quoted_pattern(workload.name)),
+               model.log_claim ? std::string() : storage_of(model.claim->spec), facts);
   }
   add_outstanding_limit(model, facts);
   return facts;

@@ -39,6 +39,24 @@ NetworkPeerModel any_namespace() {
   return peer;
 }
 
+NetworkPeerModel listed_peer(const NetworkPolicyPeer& written) {
+  NetworkPeerModel peer;
+  peer.verbatim = Value(Value::Map());
+  if (written.ip_block) {
+    Value block = Value::map({{"cidr", value_or_empty(written.ip_block->cidr)}});
+    Value::List except;
+    for (const std::string& range : value_or_empty(written.ip_block->except)) except.emplace_back(range);
+    if (!except.empty()) block.set("except", Value(std::move(except)));
+    peer.verbatim.set("ipBlock", std::move(block));
+  }
+  const auto copy = [&](std::string_view key, const std::optional<Value>& selector) {
+    if (selector) peer.verbatim.set(key, detail::pass_through(selector, "LabelSelector", PassThroughAge::current));
+  };
+  copy("namespaceSelector", written.namespace_selector);
+  copy("podSelector", written.pod_selector);
+  return peer;
+}
+
 // Names are looked up wherever the cluster's DNS is. A policy sees the port of its pods, not that of its Service.
 NetworkRuleModel dns() { return {{}, {{kDns, "TCP"}, {kDns, "UDP"}, {kOpenshiftDns, "TCP"}, {kOpenshiftDns, "UDP"}}}; }
 
@@ -138,9 +156,11 @@ class Network {
       add_job(names::kMetadataRemovalJob, program_.pravega[p].namespace_, here, clients);
     }
     NetworkPolicyModel& policy = policy_of(workload);
-    // Where the user opens a Service to the outside, so does the policy.
+    const std::vector<NetworkPolicyPeer>& listed = value_or_empty(resource->spec.network_policy_peers);
+    for (const NetworkPolicyPeer& peer : listed) clients.push_back(listed_peer(peer));
+    // A Service that is exposed outside the cluster accepts any client, unless the user lists the clients.
     const bool is_outside = !model.external_services.empty() || !model.client.type.empty();
-    if (is_outside) clients.clear();
+    if (is_outside && listed.empty()) clients.clear();
     const Peers members = {pods(workload, here)};
     policy.ingress = {{clients, {tcp(ports.client)}}, {members, {tcp(ports.quorum), tcp(ports.leader_election)}}};
     if (ports.metrics != 0) policy.ingress.push_back({{any_namespace()}, {tcp(ports.metrics)}});

@@ -116,6 +116,7 @@ ZookeeperModel resolve_zookeeper(const ZookeeperResource& resource) {
   ZookeeperModel model;
   model.cluster = resource.name;
   model.pod_generate_name = resource.name;
+  model.sidecars_first = true;
   WorkloadModel& workload = model.workload;
   workload.name = resource.name;
   workload.namespace_ = resource.namespace_;

@@ -211,7 +211,7 @@ const Table& table_of<ZookeeperPersistence>() {
           {.doc =
                "PersistentVolumeClaim spec for a second volume that stores each server's transaction log, so that snapshots do not delay "
                "writes. Omitted fields default to ReadWriteOnce and 10Gi. The volume is mounted at `dataLogDir`, by default `/datalog`. "
-               "Adding or removing it on a running ensemble requires moving the log files.",
+               "Adding it to a running ensemble requires moving the log files, and it cannot be removed.",
            .kubernetes = "PersistentVolumeClaimSpec",
            .default_note = "the transaction log is stored on the data volume",
            .extension = true,

@@ -273,7 +273,8 @@ constexpr std::array kStoragePlaceRules = {
 constexpr std::array kOneBookieVolumeRules = {PVG_ONE_VOLUME("storage", "ledgerVolumeClaimTemplate", "4"),
                                               PVG_ONE_VOLUME("storage", "journalVolumeClaimTemplate", "4"),
                                               PVG_ONE_VOLUME("storage", "indexVolumeClaimTemplate", "4")};
-constexpr std::array kOneMemberVolumeRules = {PVG_ONE_VOLUME("persistence", "spec", "3")};
+constexpr std::array kOneMemberVolumeRules = {PVG_ONE_VOLUME("persistence", "spec", "3"),
+                                              PVG_ONE_VOLUME("persistence", "dataLogVolumeClaimTemplate", "3")};
 
 constexpr std::array kBookieTlsRules = {
     CelRule{"", "!has(self.tls) || !has(self.options) || !('tlsProviderFactoryClass' in self.options)",

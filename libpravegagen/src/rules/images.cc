@@ -8,6 +8,7 @@
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "rules/rule_tools.h"
+#include "text/trim.h"
 #include "value/quantity.h"
 
 namespace pvg::rules {
@@ -125,27 +126,62 @@ void supported_version(const BookkeeperResource& resource, DecodeContext& contex
       "set `version: 0.13.0` for a new cluster; for a running cluster, use `--mode operator` until it is upgraded");
 }
 
-// Of the official image 3.8 and 3.9 were tried. Up to 0.2.10 the operator's keeps the program by which members leave in root's own folder.
-void supported_ensemble_image(const ZookeeperResource& resource, DecodeContext& context) {
+void ensemble_distribution(const ZookeeperResource& resource, DecodeContext& context) {
   const ZookeeperImage& image = value_or_empty(resource.spec.image);
   const std::string& repository = value_or_empty(image.repository);
   const std::string& tag = value_or_empty(image.tag);
   const bool is_official = is_official_zookeeper(resource.spec);
   const bool is_recognized = repository.empty() || repository == kOfficialZookeeper || repository.ends_with("library/zookeeper") ||
                              repository.ends_with("pravega/zookeeper") || tag.empty() || tag.find("0.2.") != std::string::npos;
-  if (!is_recognized && !image.distribution) {
-    context.warning(Code::unknown_release, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::repository>(),
-                    std::string("this image is assumed to be a copy of ") +
-                        (is_official ? "the official zookeeper image" : "pravega/zookeeper") +
-                        "; if it has different scripts or directories, the pods do not start",
-                    is_official ? "also set `distribution: official` to confirm this"
-                                : "also set `distribution: pravega` to confirm this; the other value is official");
+  if (is_recognized || image.distribution) return;
+  const FieldPath path = field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::repository>();
+  if (repository.find("bitnami") != std::string::npos || repository.find("cp-zookeeper") != std::string::npos) {
+    context.warning(
+        Code::unknown_release, path,
+        "Bitnami's and Confluent's images have their own scripts and directories and are not supported, so the pods may not start",
+        concat({"use the official image, `zookeeper:", kMaintainedZookeeper,
+                "`; if this image is a copy of that one or of pravega/zookeeper, state which in spec.image.distribution"}));
+    return;
   }
-  if (is_official) {
-    if (image.distribution && !tag.starts_with("3.")) return;  // The tag is not a version of ZooKeeper.
-    if (!is_version_below(tag.substr(0, tag.find('-')) + ".0", "3.8.0")) return;
-    context.error(Code::unsupported_version, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(),
-                  "hardened mode requires ZooKeeper 3.8 or later; older versions are end of life", set_hint("tag", kMaintainedZookeeper));
+  context.warning(Code::unknown_release, path,
+                  concat({"this image is assumed to be a copy of ", is_official ? "the official zookeeper image" : "pravega/zookeeper",
+                          "; if it has different scripts or directories, the pods do not start"}),
+                  is_official ? "also set `distribution: official` to confirm this"
+                              : "also set `distribution: pravega` to confirm this; the other value is official");
+}
+
+void ensemble_version(const ZookeeperResource& resource, DecodeContext& context) {
+  const ZookeeperImage& image = value_or_empty(resource.spec.image);
+  const std::string& tag = value_or_empty(image.tag);
+  const std::string_view in_tag = zookeeper_version({}, tag);
+  constexpr PathMaker kPath = &field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::version>;
+  if (!image.version) {
+    if (!in_tag.empty() || tag.empty() || tag == "latest" || !is_official_zookeeper(resource.spec)) return;
+    context.warning(Code::unknown_release, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(),
+                    "this tag does not show the ZooKeeper version, so a current version is assumed and downgrades might not be detected",
+                    concat({"also set `version: ", kMaintainedZookeeper, "`, or the version that the image contains"}));
+  } else if (!image.version->starts_with("3.") || normalize_version(*image.version) != image.version) {
+    context.error(Code::bad_version, kPath(), quoted(*image.version) + " is not a ZooKeeper version, which has the form 3.MINOR.PATCH",
+                  set_hint("version", kMaintainedZookeeper) + ", or the version that the image contains");
+  } else if (tag.starts_with("3.") && !in_tag.empty() && !(*image.version + ".").starts_with(concat({in_tag, "."}))) {
+    context.warning(Code::unknown_release, kPath(), concat({"this version overrides the version that the tag shows, ", in_tag}),
+                    "remove this field, unless the tag is not a ZooKeeper version");
+  }
+}
+
+// Up to 0.2.10, pravega/zookeeper keeps the program that removes a member in the home directory of root.
+void supported_ensemble_image(const ZookeeperResource& resource, DecodeContext& context) {
+  const ZookeeperImage& image = value_or_empty(resource.spec.image);
+  const std::string& repository = value_or_empty(image.repository);
+  const std::string& tag = value_or_empty(image.tag);
+  if (is_official_zookeeper(resource.spec)) {
+    // A tag of the official image that starts with another number is old too, unless the user says that the image is a rebuild.
+    const std::string_view version =
+        image.version || image.distribution ? zookeeper_version(image) : std::string_view(tag).substr(0, tag.find('-'));
+    if (!is_zookeeper_below(version, "3.8.0")) return;
+    const char* field = image.version ? "version" : "tag";
+    context.error(Code::unsupported_version, field_path<&ZookeeperClusterSpec::image>() / field,
+                  "hardened mode requires ZooKeeper 3.8 or later; older versions are end of life", set_hint(field, kMaintainedZookeeper));
     return;
   }
   if (!repository.empty() && !repository.ends_with("pravega/zookeeper")) return;

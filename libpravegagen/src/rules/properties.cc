@@ -206,15 +206,9 @@ FieldPath bookkeeper_options() { return field_path<&Bookkeeper::options>(); }
 // AbstractConfiguration of BookKeeper reads the JVM's properties with this one alone.
 constexpr std::string_view kReadsSystemProperties = "org.apache.bookkeeper.conf.readsystemproperties";
 
-// What the image of zookeeper-operator holds, or the official one; of others nothing is known.
 std::optional<std::int64_t> zookeeper_release(const ZookeeperImage& image, const DecodeContext& context) {
-  if (is_official_zookeeper(value_or_empty(image.repository), value_or_empty(image.tag))) return release_of(value_or_empty(image.tag), 3);
-  const Facts& facts = row<&ZookeeperImage::tag>().facts;
-  const std::string_view otherwise = context.mode() == Mode::operators ? facts.operator_default : facts.hardened_default;
-  const std::string& given = value_or_empty(image.tag);
-  constexpr std::int64_t kRelease = release_number(7, 1);
-  if ((given.empty() ? otherwise : std::string_view(given)) != "0.2.15") return std::nullopt;
-  return kRelease;
+  const std::string_view tag = version_or_default(image.tag, row<&ZookeeperImage::tag>().facts, context.mode());
+  return release_of(zookeeper_version(value_or_empty(image.version), tag), 3);
 }
 
 FieldPath zookeeper_options() { return field_path<&ZookeeperClusterSpec::config, &ZookeeperConfig::additional_config>(); }

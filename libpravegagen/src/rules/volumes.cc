@@ -1,4 +1,5 @@
 // Rules about the volumes of bookies and ZooKeeper members.
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <limits>
@@ -113,6 +114,25 @@ void one_volume_for_all(const BookkeeperResource& resource, DecodeContext& conte
 void one_volume_for_all(const ZookeeperResource& resource, DecodeContext& context) {
   check_volume_name(value_or_empty(resource.spec.persistence).spec, resource.spec.replicas.value_or(kMostReplicas),
                     &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::spec>, context);
+  check_volume_name(value_or_empty(resource.spec.persistence).data_log_volume_claim_template,
+                    resource.spec.replicas.value_or(kMostReplicas),
+                    &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::data_log_volume_claim_template>, context);
+}
+
+// The transaction log's volume is mounted at dataLogDir, where it must not hide the files of the data volume or of the image.
+void log_directory(const ZookeeperResource& resource, DecodeContext& context) {
+  if (!value_or_empty(resource.spec.persistence).data_log_volume_claim_template || is_ephemeral(resource.spec)) return;
+  const auto path = option(value_or_empty(value_or_empty(resource.spec.config).additional_config), "dataLogDir");
+  if (!path) return;
+  const std::string directory = concat({*path, "/"});
+  const auto is_inside = [&](std::string_view parent) { return directory.starts_with(parent); };
+  constexpr std::array<std::string_view, 7> kUsed = {"/data/", "/conf/", "/logs/", "/usr/", "/etc/", "/opt/", "//"};
+  if (path->starts_with('/') && std::ranges::none_of(kUsed, is_inside) && directory.find("/.") == std::string::npos && trim(*path) == *path)
+    return;
+  context.error(Code::illegal_mount_path, field_path<&ZookeeperClusterSpec::config, &ZookeeperConfig::additional_config>() / "dataLogDir",
+                "the transaction log's volume cannot be mounted at " + quoted(*path) +
+                    ": it needs an absolute path outside the directories that the server already uses",
+                "remove this option, to use /datalog");
 }
 
 // ValidateAbsolutePath.

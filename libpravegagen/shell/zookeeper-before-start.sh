@@ -1,0 +1,19 @@
+# shellcheck shell=bash
+if [[ $0 == *zookeeperStart.sh ]]; then
+    # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
+    export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError__OPTIONS__ $SERVER_JVMFLAGS"
+    # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
+    if [[ -f /data/conf/zoo.cfg ]]; then
+        old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
+        new_log=$(sed -n 's/^dataLogDir=//p' /conf/zoo.cfg)
+        if [[ ${old_log:=/data} != "${new_log:=/data}" ]] && ! ls "$new_log"/version-2/log.* >/dev/null 2>&1; then
+            echo "dataLogDir changed from $old_log to $new_log, which contains no transaction log; move the log files or undo the change"
+            exit 1
+        fi
+        # pravega/zookeeper promotes a member by removing it and adding it again. If it was stopped in between, it must join again.
+        member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+        if [[ -s $member_list && -s /data/myid ]] && ! grep -q "^server\.$(cat /data/myid)=" "$member_list"; then
+            mv /data/conf /data/conf-removed && rm -r /data/conf-removed
+        fi
+    fi
+fi
