@@ -1,6 +1,7 @@
 // pravegagen init
 #include <unistd.h>
 
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "cli/messages.h"
@@ -47,9 +48,12 @@ Arguments with_answers(Arguments arguments) {
 
 int run_init(const Arguments& given) {
   const Arguments arguments = with_answers(given);
-  const pravegagen::Result file =
-      pravegagen::starter(std::string(arguments.value("size", "laptop")), std::string(arguments.value("storage", "claim")),
-                          std::string(arguments.value("zones")));
+  nlohmann::json options = nlohmann::json::object();
+  for (const char* name : {"size", "storage", "zones", "only"}) {
+    if (arguments.has(name)) options[name] = arguments.value(name);
+  }
+  const nlohmann::json request = {{"action", "init"}, {"options", options}};
+  const pravegagen::Result file = pravegagen::call(request.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
   if (const int code = print_fact(file); code != kSuccess) return code;
   print_summary({{"<init>", file.output()}}, {});
   return kSuccess;
@@ -62,13 +66,15 @@ Command init_command() {
           "",
           "Generate a starter configuration",
           "Print a commented starter configuration with a RenderConfig, a ZookeeperCluster, a BookkeeperCluster and a PravegaCluster. "
+          "With --only=zookeeper, it contains only the first two. "
           "The CPU, memory, nodes and storage that it requires are printed to standard error.\n\n"
           "You can render the file without editing it. Before you deploy it, complete any values marked \"FILL IN\".\n\n"
           "If you run this command in a terminal without options, it prompts for each setting. Press Enter to accept the default.\n",
           {},
           "  pravegagen init > cluster.yaml\n"
           "  pravegagen init --size=small --storage=s3 > cluster.yaml\n"
-          "  pravegagen init --size=production --zones=eu-1a,eu-1b,eu-1c > cluster.yaml\n",
+          "  pravegagen init --size=production --zones=eu-1a,eu-1b,eu-1c > cluster.yaml\n"
+          "  pravegagen init --only=zookeeper --size=small > zookeeper.yaml\n",
           run_init};
 }
 

@@ -17,8 +17,8 @@ namespace pvg {
 
 namespace {
 
-// The file. A word behind a '$' stands for its value in the tables below; one that is a line of its own may be nothing.
-constexpr std::string_view kFile = R"(# $about
+// The file is the head and one of the two tails. Each $word is replaced with its value from the tables below, which can be empty.
+constexpr std::string_view kStarterHead = R"(# $about
 $marks To describe a field, run "pravegagen explain KIND.spec.FIELD".
 # To deploy it and wait until it is ready:
 #
@@ -30,7 +30,7 @@ apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
 $platform---
-# ZooKeeper stores the metadata of BookKeeper and Pravega.
+# $zookeeper_role
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper}
@@ -38,7 +38,19 @@ spec:
   image: {repository: $zookeeper_image, tag: $zookeeper_version}
   replicas: $members
   pod: {resources: {requests: {cpu: $member_cpu, memory: $member_memory}, limits: {memory: $member_memory}}}
-  persistence: {spec: {resources: {requests: {storage: $member_volume}}}}
+)";
+
+constexpr std::string_view kStarterZookeeper =
+    R"(  persistence:   # Each volume uses the default StorageClass unless you set its storageClassName.
+    spec: {resources: {requests: {storage: $member_volume}}}
+    # A separate volume for the transaction log reduces write latency. It is hard to add or remove after the first start.
+    $log_volume
+  config:
+    maxClientCnxns: 60   # The connection limit for each client IP address on each member.
+    fourLetterWords: []   # Commands to allow in addition to conf, cons, crst, envi, mntr, ruok, srvr and stat.
+)";
+
+constexpr std::string_view kStarterPravega = R"(  persistence: {spec: {resources: {requests: {storage: $member_volume}}}}
 ---
 # BookKeeper stores recent writes until Pravega has moved them to long-term storage.
 apiVersion: bookkeeper.pravega.io/v1alpha1
@@ -96,8 +108,13 @@ constexpr std::string_view kShared = R"(
 constexpr SizeRow kSizeRows[] = {
     {"about",
      {"Pravega for a laptop: one pod per component and no replication. Losing the machine loses data.",
-      "A small Pravega deployment that tolerates the failure of one node.",
-      "A production Pravega deployment that tolerates the failure of one node. Measure your load and adjust the sizes."}},
+      "A small Pravega deployment that tolerates the failure of one $failure.",
+      "A production Pravega deployment that tolerates the failure of one $failure. Measure your load and adjust the sizes."}},
+    {"about_zookeeper",
+     {"ZooKeeper for a laptop: one member and no replication. Losing the machine loses data.",
+      "A small ZooKeeper ensemble that tolerates the failure of one $failure.",
+      "A production ZooKeeper ensemble that tolerates the failure of one $failure. Measure your load and adjust the sizes."}},
+    {"log_volume", {"# $log_claim", "# $log_claim", "$log_claim"}},
     {"members", {"1", "3", "3"}},
     {"member_cpu", {"50m", "100m", "250m"}},
     {"member_memory", {"512Mi", "1Gi", "2Gi"}},
@@ -126,7 +143,7 @@ constexpr SizeRow kSizeRows[] = {
      {"\n          accessModes: [ReadWriteOnce]   # ReadWriteOnce is enough for a single segment store.\n", kShared, kShared}},
     {"platform",
      {"  nodes: 1   # The Kubernetes cluster has one node, so replication would not protect the data.\n",
-      "  nodes: 3   # The number of nodes that can run these pods. Different components share nodes.\n"
+      "  nodes: 3   # The number of nodes that can run these pods.$sharing\n"
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n",
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n"}},
     {"racks", {"", "", ""}},
@@ -199,6 +216,9 @@ Words words_of(std::size_t size, std::string_view storage) {
   Words words;
   for (const SizeRow& row : kSizeRows) words.set(row.word, row.values[size]);
   words.set("storage", storage);
+  words.set("failure", "node");
+  words.set("sharing", " Different components share nodes.");
+  words.set("zookeeper_role", "ZooKeeper stores the metadata of BookKeeper and Pravega.");
   const bool is_complete = words.filled(storage).find("FILL IN") == std::string::npos;
   words.set("marks",
             is_complete ? "# This file requires a default StorageClass." : "# Complete the settings marked FILL IN before you deploy.");
@@ -223,6 +243,7 @@ void spread(const std::vector<std::string_view>& zones, std::size_t bookies_in_e
   words.set("racks", "  rackAwareness: {zones: " + list + "}   # The replicas of an entry are stored in different zones.\n");
   words.set("bookies", std::to_string(zones.size() * bookies_in_each));
   words.set("copies", "2");
+  words.set("failure", "zone");
 }
 
 void refuse(std::string message, std::string hint, Diagnostics& diagnostics) {
@@ -253,17 +274,28 @@ void check_zones(const StarterChoice& choice, Diagnostics& diagnostics) {
 
 std::string starter(const StarterChoice& choice, Diagnostics& diagnostics) {
   const auto size = std::find(kSizes.begin(), kSizes.end(), choice.size);
-  const auto storage = std::find_if(kStorages.begin(), kStorages.end(), [&](const Storage& one) { return one.name == choice.storage; });
+  const std::string_view storage_name = choice.storage.empty() ? kStorages.front().name : choice.storage;
+  const auto storage = std::find_if(kStorages.begin(), kStorages.end(), [&](const Storage& one) { return one.name == storage_name; });
   if (size == kSizes.end()) refuse("unknown size " + quoted(choice.size), "use laptop, small or production", diagnostics);
   if (storage == kStorages.end()) {
     refuse("unknown storage type " + quoted(choice.storage), "use claim, nfs, s3, azure, gcp or hdfs", diagnostics);
   }
+  if (!choice.only.empty() && choice.only != "zookeeper") {
+    refuse(quoted(choice.only) + " is not a component that can run on its own", "use zookeeper", diagnostics);
+  } else if (!choice.only.empty() && !choice.storage.empty()) {
+    refuse("a standalone ZooKeeper ensemble has no long-term storage", "omit the storage type", diagnostics);
+  }
   if (!choice.zones.empty()) check_zones(choice, diagnostics);
   if (diagnostics.has_errors()) return {};
   const auto index = static_cast<std::size_t>(size - kSizes.begin());
-  Words words = words_of(index, storage->text);
+  Words words = words_of(index, choice.only.empty() ? storage->text : "");
   if (!choice.zones.empty()) spread(choice.zones, index, words);
-  return words.filled(kFile);
+  if (choice.only.empty()) return words.filled(kStarterHead) + words.filled(kStarterPravega);
+  words.set("about", "$about_zookeeper");
+  words.set("sharing", "");
+  words.set("zookeeper_role", "Clients in the same namespace connect to zookeeper-client:2181.");
+  words.set("log_claim", "dataLogVolumeClaimTemplate: {resources: {requests: {storage: $member_volume}}}");
+  return words.filled(kStarterHead) + words.filled(kStarterZookeeper);
 }
 
 }  // namespace pvg

@@ -12,8 +12,9 @@ namespace pvg {
 
 struct StarterChoice {
   std::string_view size;                // "laptop", "small" or "production"
-  std::string_view storage;             // "claim", "nfs", "s3", "azure", "gcp" or "hdfs"
+  std::string_view storage;             // "claim", "nfs", "s3", "azure", "gcp" or "hdfs"; empty means "claim"
   std::vector<std::string_view> zones;  // of the nodes; none: it is not known, or there is one
+  std::string_view only = {};           // "zookeeper" for a standalone ensemble; empty for a Pravega deployment
 };
 
 // Empty when there is an error.

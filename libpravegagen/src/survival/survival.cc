@@ -161,6 +161,12 @@ Row judge(const Stack& stack, Lost lost, std::int32_t number) {
   Counter& bookies_told = damage.bookies > 0 ? told : silent;
   const Ledgers ledgers = count_bookies(stack, damage, bookies_told);
   const Ensemble ensemble = count_members(stack, damage, damage.members > 0 ? told : silent);
+  row.data_when_down = stack.lasting_zookeeper ? Answer::yes : ensemble.remembers;
+  if (stack.is_standalone) {
+    row.writes = row.reads = row.take_over = ensemble.works;
+    row.data_when_gone = ensemble.remembers;
+    return row;
+  }
   const Answer stores =
       count_stateless(stack.segment_stores, damage.stores, Rule::segment_stores, damage.elsewhere, damage.stores > 0 ? told : silent);
   const Answer controllers =
@@ -174,7 +180,6 @@ Row judge(const Stack& stack, Lost lost, std::int32_t number) {
     row.reads = worst(row.reads, row.take_over);
   }
   row.data_when_gone = worst(ledgers.readable, ensemble.remembers);
-  row.data_when_down = stack.lasting_zookeeper ? Answer::yes : ensemble.remembers;
   return row;
 }
 

@@ -30,6 +30,7 @@ struct Stack {
   bool racks_known = false;  // a bookie's zone is its rack
   std::int32_t zones = 0;    // 0: not declared
   std::optional<std::int32_t> nodes;
+  bool is_standalone = false;  // It is only a ZooKeeper ensemble, without bookies, segment stores and controllers.
 };
 
 enum class Lost : std::uint8_t { bookie, zookeeper_member, segment_store, controller, node, zone };

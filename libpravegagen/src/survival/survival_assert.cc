@@ -198,7 +198,9 @@ std::string advice(const Promise& promise, Stack stack) {
   return out;
 }
 
-std::string cluster_text(const NamedStack& named) { return "PravegaCluster \"" + named.name + "\""; }
+std::string cluster_text(const NamedStack& named) {
+  return (named.stack.is_standalone ? "ZookeeperCluster \"" : "PravegaCluster \"") + named.name + "\"";
+}
 
 // Proposes the largest number, up to `total`, for which the assertion holds.
 std::string tolerated_hint(const Promise& promise, const Stack& stack, std::int32_t total) {
@@ -235,7 +237,10 @@ bool is_unclear(const Promise& promise, const NamedStack& named, Reporter& repor
     return unclear("cannot check this assertion, because spec.zones is not set", "list the zones of your nodes in spec.zones");
   }
   const bool about_place = promise.lost == Lost::zone || promise.lost == Lost::node;
-  if (!stack.bookies && (about_place || promise.lost == Lost::bookie)) {
+  if (stack.is_standalone && promise.lost == Lost::bookie) {
+    return unclear("cannot check this assertion, because the input contains no bookies", "remove this assertion");
+  }
+  if (!stack.is_standalone && !stack.bookies && (about_place || promise.lost == Lost::bookie)) {
     return unclear("cannot check this assertion, because the bookies of " + cluster_text(named) + " are not defined in the input",
                    "add their BookkeeperCluster to the input");
   }

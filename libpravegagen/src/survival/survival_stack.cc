@@ -22,6 +22,14 @@ Value pod_template_of(const kube::PodTemplate& pod) { return pod.merged.is_null(
 // By the resources that they are made of.
 using Workloads = std::multimap<const Document*, const Node*>;
 
+Workloads workloads_by_resource(const Graph& graph) {
+  Workloads out;
+  for (const Node& node : graph.nodes) {
+    if (node.role == Role::workload) out.emplace(node.origin, &node);
+  }
+  return out;
+}
+
 // The workload's object, which holds the user's partial template too.
 Set set_of(const WorkloadModel& workload, Component component, const Workloads& workloads) {
   const auto [begin, end] = workloads.equal_range(workload.origin);
@@ -127,10 +135,7 @@ Stack stack_of(const Platform& platform, const Parts& parts) {
 
 std::vector<NamedStack> stacks_of(const Program& program, const Links& links, const Platform& platform, const Model& model,
                                   const Graph& graph) {
-  Workloads workloads;
-  for (const Node& node : graph.nodes) {
-    if (node.role == Role::workload) workloads.emplace(node.origin, &node);
-  }
+  const Workloads workloads = workloads_by_resource(graph);
   std::multimap<const Document*, const BookieModel*> sets_of_bookies;
   for (const BookieModel& set : model.bookkeeper) sets_of_bookies.emplace(set.workload.origin, &set);
   std::vector<NamedStack> out;
@@ -156,6 +161,24 @@ std::vector<NamedStack> stacks_of(const Program& program, const Links& links, co
     named.stack.ledgers = pravega.segment_store.ledgers;
     named.stack.lasting_zookeeper = zookeeper == nullptr || zookeeper->claim.has_value();
     out.push_back(std::move(named));
+  }
+  return out;
+}
+
+std::vector<NamedStack> standalone_ensembles(const Program& program, const Links& links, const Platform& platform, const Model& model,
+                                             const Graph& graph) {
+  const Workloads workloads = workloads_by_resource(graph);
+  std::vector<NamedStack> out;
+  for (std::size_t i = 0; i < model.zookeeper.size(); ++i) {
+    const ZookeeperResource& resource = program.zookeeper[i];
+    const auto uses_it = [&](const auto& linked) { return linked.zookeeper == &resource; };
+    if (std::ranges::any_of(links.bookkeeper, uses_it) || std::ranges::any_of(links.pravega, uses_it)) continue;
+    Parts parts;
+    parts.zookeeper.push_back(set_of(model.zookeeper[i].workload, Component::zookeeper, workloads));
+    Stack stack = stack_of(platform, parts);
+    stack.is_standalone = true;
+    stack.lasting_zookeeper = model.zookeeper[i].claim.has_value();
+    out.push_back({resource.name, resource.namespace_, "", resource.name, std::move(stack)});
   }
   return out;
 }

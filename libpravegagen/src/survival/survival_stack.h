@@ -13,7 +13,7 @@
 
 namespace pvg::survival {
 
-// One PravegaCluster with the clusters of this run that it works with.
+// A PravegaCluster with the clusters in the input that it uses, or a standalone ZookeeperCluster.
 struct NamedStack {
   std::string name;
   std::string namespace_;
@@ -24,5 +24,9 @@ struct NamedStack {
 
 [[nodiscard]] std::vector<NamedStack> stacks_of(const Program& program, const Links& links, const Platform& platform, const Model& model,
                                                 const Graph& graph);
+
+// Returns the ZookeeperClusters that no PravegaCluster or BookkeeperCluster in the input uses.
+[[nodiscard]] std::vector<NamedStack> standalone_ensembles(const Program& program, const Links& links, const Platform& platform,
+                                                           const Model& model, const Graph& graph);
 
 }  // namespace pvg::survival

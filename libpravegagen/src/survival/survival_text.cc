@@ -160,7 +160,7 @@ std::string group_text(const Group& group) {
 }
 
 // Columns as wide as their widest cell.
-std::string table(const std::vector<std::array<std::string, 6>>& lines) {
+std::string table(const std::vector<std::vector<std::string>>& lines) {
   std::array<std::size_t, 6> widths{};
   for (const auto& line : lines) {
     for (std::size_t i = 0; i < line.size(); ++i) widths[i] = std::max(widths[i], line[i].size());
@@ -185,34 +185,44 @@ std::string part_line(Lost kind, const std::optional<Pods>& pods, const std::str
   return "  " + counted(noun(kind), pods->count) + (name.empty() ? "" : " (" + name + ")") + ": " + places_text(*pods) + "\n";
 }
 
-std::string heading(const NamedStack& named) {
+std::string pravega_lines(const NamedStack& named) {
   const LedgerModel& ledgers = named.stack.ledgers;
-  std::string out = "Fault tolerance of PravegaCluster " + (named.namespace_.empty() ? "" : named.namespace_ + "/") + named.name + "\n";
-  out += "  ledgers: ensemble size " + text(ledgers.ensemble) + ", write quorum " + text(ledgers.write_quorum) + ", ack quorum " +
-         text(ledgers.ack_quorum);
+  std::string out = "  ledgers: ensemble size " + text(ledgers.ensemble) + ", write quorum " + text(ledgers.write_quorum) +
+                    ", ack quorum " + text(ledgers.ack_quorum);
   if (ledgers.racks > 0) out += ", minimum racks per entry " + text(std::min(ledgers.racks, ledgers.write_quorum));
   out += "\n" + part_line(Lost::bookie, named.stack.bookies, named.bookkeeper);
   out += part_line(Lost::zookeeper_member, named.stack.zookeeper, named.zookeeper);
   out += part_line(Lost::segment_store, named.stack.segment_stores, "");
-  out += part_line(Lost::controller, named.stack.controllers, "");
+  return out + part_line(Lost::controller, named.stack.controllers, "");
+}
+
+std::string heading(const NamedStack& named) {
+  std::string out = named.stack.is_standalone ? "Fault tolerance of ZookeeperCluster " : "Fault tolerance of PravegaCluster ";
+  out += (named.namespace_.empty() ? "" : named.namespace_ + "/") + named.name + "\n";
+  out += named.stack.is_standalone ? part_line(Lost::zookeeper_member, named.stack.zookeeper, "") : pravega_lines(named);
   if (!named.stack.lasting_zookeeper) out += "  ZooKeeper uses ephemeral storage: a member's data is lost when its pod is deleted\n";
   if (named.stack.zones == 0) out += "  zone failures are not analyzed, because spec.zones is not set in the RenderConfig\n";
   return out;
 }
 
-constexpr std::string_view kLegend =
-    "Each row shows the worst case that the scheduling constraints allow.\n"
-    "  writes            Whether clients can still write during the failure.\n"
-    "  reads             Whether clients can still read all acknowledged data.\n"
-    "  failover          Whether other segment stores can take over the segment containers of a failed one.\n"
-    "  data (temporary)  Whether acknowledged data is kept if the failed pods come back with their volumes.\n"
-    "  data (permanent)  Whether acknowledged data is kept if the failed pods and their volumes are lost permanently.\n"
-    "\"pauses\" means that all segment stores or all controllers may fail, and service resumes when Kubernetes reschedules them.\n"
-    "The analysis does not cover memory, disk capacity or long-term storage.\n";
+std::string legend_text(bool has_pravega) {
+  std::string out =
+      "Each row shows the worst case that the scheduling constraints allow.\n"
+      "  writes            Whether clients can still write during the failure.\n"
+      "  reads             Whether clients can still read all acknowledged data.\n";
+  if (has_pravega) out += "  failover          Whether other segment stores can take over the segment containers of a failed one.\n";
+  out +=
+      "  data (temporary)  Whether acknowledged data is kept if the failed pods come back with their volumes.\n"
+      "  data (permanent)  Whether acknowledged data is kept if the failed pods and their volumes are lost permanently.\n";
+  if (!has_pravega) return out + "The analysis does not cover memory or disk capacity.\n";
+  return out +
+         "\"pauses\" means that all segment stores or all controllers may fail, and service resumes when Kubernetes reschedules them.\n"
+         "The analysis does not cover memory, disk capacity or long-term storage.\n";
+}
 
 std::string stack_text(const NamedStack& named) {
   const std::vector<Group> groups = grouped(judge_all(named.stack));
-  std::vector<std::array<std::string, 6>> lines;
+  std::vector<std::vector<std::string>> lines;
   lines.push_back({"failure of", "writes", "reads", "failover", "data (temporary)", "data (permanent)"});
   std::string arithmetic;
   for (const Group& group : groups) {
@@ -224,6 +234,10 @@ std::string stack_text(const NamedStack& named) {
     for (const Check& check : row.checks) {
       arithmetic += std::string(check.holds() ? "    ok     " : check.anew ? "    pause  " : "    FAIL   ") + check_text(check) + "\n";
     }
+  }
+  constexpr std::ptrdiff_t kFailoverColumn = 3;
+  if (named.stack.is_standalone) {
+    for (std::vector<std::string>& line : lines) line.erase(line.begin() + kFailoverColumn);
   }
   return heading(named) + "\n" + table(lines) + "\nDetails\n" + arithmetic;
 }
@@ -241,14 +255,18 @@ Value stack_value(const NamedStack& named) {
   const Stack& stack = named.stack;
   Value out = Value::map({{"name", named.name}});
   if (!named.namespace_.empty()) out.set("namespace", named.namespace_);
-  out.set("ledgers", Value::map({{"ensemble", stack.ledgers.ensemble},
-                                 {"writeQuorum", stack.ledgers.write_quorum},
-                                 {"ackQuorum", stack.ledgers.ack_quorum},
-                                 {"racks", stack.ledgers.racks}}));
+  if (!stack.is_standalone) {
+    out.set("ledgers", Value::map({{"ensemble", stack.ledgers.ensemble},
+                                   {"writeQuorum", stack.ledgers.write_quorum},
+                                   {"ackQuorum", stack.ledgers.ack_quorum},
+                                   {"racks", stack.ledgers.racks}}));
+  }
   if (stack.bookies) out.set("bookies", pods_value(*stack.bookies));
   if (stack.zookeeper) out.set("zookeeperMembers", pods_value(*stack.zookeeper));
-  out.set("segmentStores", pods_value(stack.segment_stores));
-  out.set("controllers", pods_value(stack.controllers));
+  if (!stack.is_standalone) {
+    out.set("segmentStores", pods_value(stack.segment_stores));
+    out.set("controllers", pods_value(stack.controllers));
+  }
   Value::List rows;
   for (const Row& row : judge_all(stack)) rows.push_back(value_of(row));
   out.set("losses", Value(std::move(rows)));
@@ -279,13 +297,16 @@ Value value_of(const Row& row) {
 std::string text_of(const std::vector<NamedStack>& stacks) {
   std::string out;
   for (const NamedStack& stack : stacks) out += stack_text(stack) + "\n";
-  return out + std::string(kLegend);
+  return out + legend_text(std::ranges::any_of(stacks, [](const NamedStack& named) { return !named.stack.is_standalone; }));
 }
 
 Value value_of(const std::vector<NamedStack>& stacks) {
   Value::List list;
-  for (const NamedStack& stack : stacks) list.push_back(stack_value(stack));
-  return Value::map({{"stacks", Value(std::move(list))}});
+  Value::List ensembles;
+  for (const NamedStack& named : stacks) (named.stack.is_standalone ? ensembles : list).push_back(stack_value(named));
+  Value out = Value::map({{"stacks", Value(std::move(list))}});
+  if (!ensembles.empty()) out.set("ensembles", Value(std::move(ensembles)));
+  return out;
 }
 
 }  // namespace pvg::survival
