@@ -58,7 +58,7 @@ constexpr Action kActions[] = {
     {"starter", "init", "", "",
      [](const Request& request, pvg_result& made) {
        const CallOptions& given = request.given;
-       made.compiled = starter_file(given_or(given.size, "laptop"), given_or(given.storage, "claim"), given_or(given.zones));
+       made.compiled = starter_file(given_or(given.size, "laptop"), given_or(given.storage), given_or(given.zones), given_or(given.only));
      }},
     {"summarize", "render", "summary", "inputs",
      [](const Request& request, pvg_result& made) {

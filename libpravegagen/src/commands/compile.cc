@@ -24,6 +24,7 @@
 #include "rules/operator_status.h"
 #include "rules/platform.h"
 #include "rules/rules.h"
+#include "rules/zookeeper_clients.h"
 #include "schema/value_text.h"
 #include "survival/survival_assert.h"
 #include "text/kubernetes_names.h"
@@ -249,6 +250,7 @@ void complete(const std::vector<Source>& sources, const CompileOptions& options,
   check_links(run.program, run.links, run.mode, diagnostics, one_node);
   if (run.mode == Mode::hardened) {
     check_platform(run.program, run.config, diagnostics);
+    check_zookeeper_clients(run.program, run.links, run.platform.network_policies, diagnostics);
     check_digests(run.config, diagnostics);
   } else {
     check_ignored_platform(run.config, diagnostics);
@@ -298,7 +300,10 @@ void compile(Run& run, Diagnostics& diagnostics) {
   order(run.graph);
   if (run.mode == Mode::hardened) check_guards(run.platform, run.graph, diagnostics);
   check_claims(run.program, run.platform, run.graph, run.mode, diagnostics);
-  if (run.config.spec.assert_) survival::check_promises(run.config, stacks_of(run), diagnostics);
+  if (!run.config.spec.assert_) return;
+  const bool has_only_zookeeper = run.program.pravega.empty() && run.program.bookkeeper.empty();
+  const auto subjects = has_only_zookeeper ? &survival::standalone_ensembles : &survival::stacks_of;
+  survival::check_promises(run.config, subjects(run.program, run.links, run.platform, run.model, run.graph), diagnostics);
 }
 
 bool is_readable(const Diagnostics& diagnostics) {

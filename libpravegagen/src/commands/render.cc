@@ -229,16 +229,19 @@ CompileResult explain_survival(const std::vector<Source>& sources, const Compile
   Run run = compiled(sources, options, result.diagnostics);
   conclude(options, run, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  const Stacks stacks = stacks_of(run);
+  Stacks stacks = stacks_of(run);
+  const Stacks ensembles = survival::standalone_ensembles(run.program, run.links, run.platform, run.model, run.graph);
+  stacks.insert(stacks.end(), ensembles.begin(), ensembles.end());
   if (stacks.empty()) {
-    result.diagnostics.add({Code::promise_unclear,
-                            Severity::error,
-                            {},
-                            {},
-                            "fault tolerance analysis requires a PravegaCluster, but the input has none",
-                            "add the PravegaCluster to the input, together with its BookkeeperCluster and ZookeeperCluster",
-                            {},
-                            false});
+    result.diagnostics.add(
+        {Code::promise_unclear,
+         Severity::error,
+         {},
+         {},
+         "fault tolerance analysis requires a PravegaCluster or a standalone ZookeeperCluster, but the input has neither",
+         "add the PravegaCluster to the input, together with its BookkeeperCluster and ZookeeperCluster",
+         {},
+         false});
   }
   if (result.diagnostics.has_errors()) return result;
   result.output = format == OutputFormat::text ? survival::text_of(stacks) : tree_text(survival::value_of(stacks), format);

@@ -8,9 +8,9 @@
 
 namespace pvg {
 
-CompileResult starter_file(std::string_view size, std::string_view storage, std::string_view zones) {
+CompileResult starter_file(std::string_view size, std::string_view storage, std::string_view zones, std::string_view only) {
   CompileResult result;
-  const StarterChoice choice{size, storage, zones.empty() ? std::vector<std::string_view>() : split(zones, ',')};
+  const StarterChoice choice{size, storage, zones.empty() ? std::vector<std::string_view>() : split(zones, ','), only};
   result.output = starter(choice, result.diagnostics);
   return result;
 }

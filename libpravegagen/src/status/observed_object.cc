@@ -100,7 +100,8 @@ Part part_by_name(const ComparedObject& object, const Value& labels) {
   if (app.empty()) return {};
   const std::string name(app);
   const bool fits = (object.kind == "Service" && object.name.starts_with(name + "-")) ||
-                    (object.kind == "PersistentVolumeClaim" && object.name.starts_with("data-" + name + "-")) ||
+                    (object.kind == "PersistentVolumeClaim" &&
+                     (object.name.starts_with("data-" + name + "-") || object.name.starts_with("datalog-" + name + "-"))) ||
                     (object.kind == "PodDisruptionBudget" && object.name == name);
   return fits ? Part{"ZookeeperCluster", app, Component::zookeeper} : Part();
 }
