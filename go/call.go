@@ -4,6 +4,7 @@ package pravegagen
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -24,6 +25,10 @@ type Request struct {
 	Objects   bool           // Inputs also contains Kubernetes objects instead of custom resources
 	Arguments []string       // the positional arguments other than input files
 	Options   map[string]any // the flags, without dashes: {"strict": true, "set": []string{"RenderConfig.spec.nodes=1"}}
+
+	// MemoryLimit is the maximum size of the compiler's memory during the call, in bytes. A call that needs more returns ErrNoMemory.
+	// Zero means 4 GiB, the maximum of WebAssembly. The native library cannot enforce a limit, and returns ErrUnsupported if one is set.
+	MemoryLimit int64
 
 	// Overlay applies overlays. It receives the objects as one JSON object, keyed by component and role, and returns the modified
 	// objects. If it is nil, an input that lists overlays is an error.
@@ -91,9 +96,17 @@ type answerLine struct {
 
 // Call runs the CLI command that request.Action names.
 func Call(request Request) (*Answer, error) {
+	return CallContext(context.Background(), request)
+}
+
+// CallContext is like [Call], but returns ctx.Err() as soon as the context ends.
+func CallContext(ctx context.Context, request Request) (*Answer, error) {
+	if request.MemoryLimit < 0 {
+		return nil, fmt.Errorf("%w: MemoryLimit must not be negative, got %d", ErrBadArgument, request.MemoryLimit)
+	}
 	var overlaid []Input
 	for {
-		line, output, err := exchange(request, overlaid)
+		line, output, err := exchange(ctx, request, overlaid)
 		if err != nil {
 			return nil, err
 		}
@@ -108,8 +121,32 @@ func Call(request Request) (*Answer, error) {
 	}
 }
 
-// exchange sends one request and cuts the line off its answer.
-func exchange(request Request, overlaid []Input) (answerLine, []byte, error) {
+// callUntilDone abandons the call when the context ends. wazero can also interrupt a call, but only by adding checks that slow
+// down every call.
+func callUntilDone(ctx context.Context, request []byte, memoryLimit int64) ([]byte, error) {
+	if ctx.Done() == nil {
+		return call(request, memoryLimit)
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	var answer []byte
+	finished := make(chan error, 1)
+	go func() {
+		var err error
+		answer, err = call(request, memoryLimit)
+		finished <- err
+	}()
+	select {
+	case err := <-finished:
+		return answer, err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// exchange sends one request and splits the answer into its first line and the output.
+func exchange(ctx context.Context, request Request, overlaid []Input) (answerLine, []byte, error) {
 	var texts []byte
 	add := func(inputs []Input) []textLine {
 		var lines []textLine
@@ -130,11 +167,11 @@ func exchange(request Request, overlaid []Input) (answerLine, []byte, error) {
 	if err != nil {
 		return answer, nil, fmt.Errorf("%w: %w", ErrBadArgument, err)
 	}
-	came, err := call(append(append(head, '\n'), texts...))
+	response, err := callUntilDone(ctx, append(append(head, '\n'), texts...), request.MemoryLimit)
 	if err != nil {
 		return answer, nil, err
 	}
-	head, output, _ := bytes.Cut(came, []byte("\n"))
+	head, output, _ := bytes.Cut(response, []byte("\n"))
 	if err := json.Unmarshal(head, &answer); err != nil {
 		return answer, nil, fmt.Errorf("%w: %w", ErrInternal, err)
 	}

@@ -17,6 +17,11 @@ const (
 	SeverityError   Severity = 1
 )
 
+// String returns "warning" or "error".
+func (s Severity) String() string {
+	return word(map[Severity]string{SeverityWarning: "warning", SeverityError: "error"}, s)
+}
+
 // UnmarshalJSON reads "warning" or "error".
 func (s *Severity) UnmarshalJSON(text []byte) error {
 	var word string
@@ -80,7 +85,7 @@ type StatusError int32
 const (
 	ErrBadArgument StatusError = 2 // an argument is invalid; see ArgumentError for details
 	ErrUnsupported StatusError = 3 // this version of the library does not support one of the options
-	ErrNoMemory    StatusError = 4
+	ErrNoMemory    StatusError = 4 // the call exceeded its memory limit or the available memory; later calls are not affected
 	ErrInternal    StatusError = 5 // an internal error occurred in the library
 )
 

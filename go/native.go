@@ -8,10 +8,16 @@ package pravegagen
 */
 import "C"
 
-import "unsafe"
+import (
+	"fmt"
+	"unsafe"
+)
 
-// call hands a request to the library. C keeps nothing of it.
-func call(request []byte) ([]byte, error) {
+// call passes a request to the library, which does not retain it.
+func call(request []byte, memoryLimit int64) ([]byte, error) {
+	if memoryLimit != 0 {
+		return nil, fmt.Errorf("%w: MemoryLimit requires the WebAssembly module, but this program uses the native library", ErrUnsupported)
+	}
 	var result *C.pvg_result
 	status := C.pvg_call((*C.char)(unsafe.Pointer(&request[0])), C.size_t(len(request)), &result)
 	defer C.pvg_result_free(result)

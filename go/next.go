@@ -3,6 +3,7 @@
 package pravegagen
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -70,12 +71,15 @@ type Reference struct {
 // Blocker is a change that would lose data or cannot be applied.
 type Blocker struct {
 	Risk    string
-	Code    string // a diagnostic code, as in Diagnostic.Code
+	Code    string // a diagnostic code, as in Diagnostic.Code; empty if a Loop is blocked by something else, such as a failed Job
 	Object  string // a rendered object such as "StatefulSet/bk-bookie", or the custom resource that contains the field
 	Path    string // the path of that field, or empty
 	Message string
 	Hint    string
 }
+
+// AcceptKey returns the value for Options.Accept that acknowledges this blocker, if its Risk is "data loss".
+func (b Blocker) AcceptKey() string { return b.Code + "=" + b.Object }
 
 // Stages is the FormatJSON output of Plan and Teardown. Read it with Output.Decode.
 type Stages struct {
@@ -97,7 +101,11 @@ type BlockedError struct{ Blockers []Blocker }
 func (e *BlockedError) Error() string {
 	var lines []string
 	for _, b := range e.Blockers {
-		lines = append(lines, fmt.Sprintf("%s: %s [%s]", b.Object, b.Message, b.Code))
+		if b.Code == "" {
+			lines = append(lines, b.Message)
+		} else {
+			lines = append(lines, fmt.Sprintf("%s: %s [%s]", b.Object, b.Message, b.Code))
+		}
 	}
 	return "pravegagen: " + strings.Join(lines, "\n")
 }
@@ -105,12 +113,20 @@ func (e *BlockedError) Error() string {
 // Next returns the first step of the plan from the live objects to the inputs. For a first installation, pass no live objects. Progress
 // is derived from the live objects, even after an interrupted step. Call Next again after each step, and whenever a wait is not yet
 // complete.
+//
+// Prefer a [Loop], which also selects the objects to read and evaluates the waits.
 func Next(live, inputs []Input, options Options) (Step, error) {
+	return NextContext(context.Background(), live, inputs, options)
+}
+
+// NextContext is like [Next], but returns ctx.Err() as soon as the context ends.
+func NextContext(ctx context.Context, live, inputs []Input, options Options) (Step, error) {
 	state := StateLive
 	if len(live) == 0 {
 		state = StateResources
 	}
-	output, err := Plan(live, state, inputs, options, FormatJSON)
+	options.Restart, options.Replace = nil, nil // Every new plan would start them again.
+	output, err := PlanContext(ctx, live, state, inputs, options, FormatJSON)
 	if err != nil {
 		return Step{}, err
 	}

@@ -15,12 +15,22 @@
 // The package embeds the compiler as a WebAssembly module, so it needs neither cgo nor a shared library. With the build tag
 // pravegagen_native, it calls libpravegagen through cgo instead, which is faster and requires pkg-config to find pravegagen.pc.
 //
+// The only dependency is wazero, which runs the module. The package is tested with wazero v1.12.0 and with v1.8.2, the oldest supported
+// version. Your go.mod selects the version, because this package has no go.mod of its own.
+//
+// Each function that takes inputs has a variant with a context, such as [RenderContext]. It returns as soon as the context ends. The
+// computation itself cannot be interrupted: it finishes in the background, and its result is discarded. To bound the memory that an
+// input can use, set Options.MemoryLimit.
+//
+// To update a running cluster, use a [Loop]. To write an operator, use a [Reconciler].
+//
 // The compiler does not access files, the clock, environment variables or the network. All functions are safe for concurrent use, and
 // the caller owns every value that they return.
 package pravegagen
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 )
@@ -50,7 +60,7 @@ const (
 // Format is an output format.
 type Format int32
 
-// Output is text in the requested format, with any warnings.
+// Values of Format.
 const (
 	FormatYAML          Format = 0  // a stream of YAML documents
 	FormatJSON          Format = 1  // a JSON array
@@ -70,11 +80,12 @@ const (
 	FormatKustomization Format = 22 // the files of a kustomization
 )
 
-// The words that a Request has for what is a number here.
+// The names of the constants, as a Request spells them.
 var (
-	modes         = map[Mode]string{ModeOperator: "operator", ModeHardened: "hardened"}
-	unknownFields = map[UnknownFields]string{UnknownError: "error", UnknownWarn: "warn", UnknownPrune: "prune", UnknownKeep: "keep"}
-	formats       = map[Format]string{FormatYAML: "yaml", FormatJSON: "json", FormatList: "list", FormatNDJSON: "ndjson", FormatText: "text",
+	modes         = map[Mode]string{ModeDefault: "default", ModeOperator: "operator", ModeHardened: "hardened"}
+	unknownFields = map[UnknownFields]string{UnknownStandard: "standard", UnknownError: "error", UnknownWarn: "warn", UnknownPrune: "prune",
+		UnknownKeep: "keep"}
+	formats = map[Format]string{FormatYAML: "yaml", FormatJSON: "json", FormatList: "list", FormatNDJSON: "ndjson", FormatText: "text",
 		FormatMap: "map", FormatPatch: "patch", FormatScript: "script", FormatWorkflow: "workflow", FormatCycloneDX: "cyclonedx",
 		FormatDOT: "dot", FormatMermaid: "mermaid", FormatSVG: "svg", FormatHTML: "html", FormatChart: "chart",
 		FormatKustomization: "kustomize"}
@@ -86,6 +97,15 @@ func word[T ~int32](words map[T]string, number T) string {
 	}
 	return fmt.Sprint(int32(number))
 }
+
+// String returns the name of the mode, such as "hardened".
+func (m Mode) String() string { return word(modes, m) }
+
+// String returns the name of the setting, such as "prune".
+func (u UnknownFields) String() string { return word(unknownFields, u) }
+
+// String returns the name of the format, such as "yaml".
+func (f Format) String() string { return word(formats, f) }
 
 // Input is YAML or JSON text, with the file name to show in diagnostics. An empty name means "<input>".
 type Input struct {
@@ -101,21 +121,40 @@ type Options struct {
 	Namespace     string   // the namespace for resources that have none
 	Settings      []string // field overrides of the form "KIND[/NAME].path=value", applied in order
 	OldMode       Mode     // the mode of the old inputs in a comparison; defaults to Mode
+
+	// Accept acknowledges data-loss findings, each of the form "CODE=KIND/NAME" as in Blocker.AcceptKey. ValidateChange, Plan, Next and
+	// Loop use it. The other functions ignore it.
+	Accept []string
+	// Restart lists components to restart, and Replace lists pods whose volumes are replaced, like the flags --restart and --replace.
+	// Plan and Loop use them. The other functions ignore them.
+	Restart, Replace []string
+
+	MemoryLimit int64 // see Request.MemoryLimit
 }
 
-// words gives the options as a Request has them.
-func (o Options) words(format Format) map[string]any {
-	options := map[string]any{"output": word(formats, format), "set": o.Settings, "strict": o.Strict, "namespace": o.Namespace}
+// request adds the options and the format to a request.
+func (o Options) request(request Request, format Format) Request {
+	options := map[string]any{"output": format.String(), "set": o.Settings, "strict": o.Strict, "namespace": o.Namespace}
+	for name, value := range request.Options {
+		options[name] = value
+	}
+	switch {
+	case request.Action == "plan" || request.Action == "next":
+		options["accept"], options["restart"], options["replace"] = o.Accept, o.Restart, o.Replace
+	case request.Action == "validate" && len(request.Old) > 0:
+		options["accept"] = o.Accept
+	}
 	if o.Mode != ModeDefault {
-		options["mode"] = word(modes, o.Mode)
+		options["mode"] = o.Mode.String()
 	}
 	if o.OldMode != ModeDefault {
-		options["old-mode"] = word(modes, o.OldMode)
+		options["old-mode"] = o.OldMode.String()
 	}
 	if o.UnknownFields != UnknownStandard {
-		options["unknown-fields"] = word(unknownFields, o.UnknownFields)
+		options["unknown-fields"] = o.UnknownFields.String()
 	}
-	return options
+	request.Options, request.MemoryLimit = options, o.MemoryLimit
+	return request
 }
 
 // Object is a rendered Kubernetes object, with its component and role.
@@ -181,7 +220,7 @@ func (r *Rendering) Maps() ([]map[string]any, error) {
 	return maps, nil
 }
 
-// Output is text in the format that was asked for, and the warnings.
+// Output is text in the requested format, with any warnings.
 type Output struct {
 	Text         []byte
 	Warnings     []Diagnostic
@@ -191,14 +230,9 @@ type Output struct {
 // Decode unmarshals JSON output into a value.
 func (o *Output) Decode(into any) error { return json.Unmarshal(o.Text, into) }
 
-// run does an action for the functions below.
-func run(request Request, options Options, format Format) (*Output, error) {
-	words := options.words(format)
-	for name, value := range request.Options {
-		words[name] = value
-	}
-	request.Options = words
-	answer, err := Call(request)
+// run performs a request whose result is text.
+func run(ctx context.Context, request Request, options Options, format Format) (*Output, error) {
+	answer, err := CallContext(ctx, options.request(request, format))
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +241,12 @@ func run(request Request, options Options, format Format) (*Output, error) {
 
 // Render renders the inputs to Kubernetes objects. All inputs form one input set and can refer to each other.
 func Render(inputs []Input, options Options) (*Rendering, error) {
-	answer, err := Call(Request{Action: "render", Inputs: inputs, Options: options.words(FormatNDJSON)})
+	return RenderContext(context.Background(), inputs, options)
+}
+
+// RenderContext is like [Render], but returns ctx.Err() as soon as the context ends.
+func RenderContext(ctx context.Context, inputs []Input, options Options) (*Rendering, error) {
+	answer, err := CallContext(ctx, options.request(Request{Action: "render", Inputs: inputs}, FormatNDJSON))
 	if err != nil {
 		return nil, err
 	}
@@ -223,21 +262,36 @@ func Render(inputs []Input, options Options) (*Rendering, error) {
 
 // RenderText is like Render, but returns text. It supports FormatYAML, FormatJSON, FormatList, FormatNDJSON and FormatMap.
 func RenderText(inputs []Input, options Options, format Format) (*Output, error) {
-	return run(Request{Action: "render", Inputs: inputs}, options, format)
+	return RenderTextContext(context.Background(), inputs, options, format)
+}
+
+// RenderTextContext is like [RenderText], but returns ctx.Err() as soon as the context ends.
+func RenderTextContext(ctx context.Context, inputs []Input, options Options, format Format) (*Output, error) {
+	return run(ctx, Request{Action: "render", Inputs: inputs}, options, format)
 }
 
 // Validate validates the inputs with the same rules as Render, and returns the warnings.
 func Validate(inputs []Input, options Options) ([]Diagnostic, error) {
-	return warnings(run(Request{Action: "validate", Inputs: inputs}, options, FormatText))
+	return ValidateContext(context.Background(), inputs, options)
+}
+
+// ValidateContext is like [Validate], but returns ctx.Err() as soon as the context ends.
+func ValidateContext(ctx context.Context, inputs []Input, options Options) ([]Diagnostic, error) {
+	return warnings(run(ctx, Request{Action: "validate", Inputs: inputs}, options, FormatText))
 }
 
 // ValidateChange is like Validate, but also checks that the change from the old (deployed) inputs is safe. Options.Settings does not
 // apply to the old inputs.
 func ValidateChange(old, inputs []Input, options Options) ([]Diagnostic, error) {
+	return ValidateChangeContext(context.Background(), old, inputs, options)
+}
+
+// ValidateChangeContext is like [ValidateChange], but returns ctx.Err() as soon as the context ends.
+func ValidateChangeContext(ctx context.Context, old, inputs []Input, options Options) ([]Diagnostic, error) {
 	if len(old) == 0 {
 		return nil, fmt.Errorf("%w: ValidateChange requires at least one old input", ErrBadArgument)
 	}
-	return warnings(run(Request{Action: "validate", Inputs: inputs, Old: old}, options, FormatText))
+	return warnings(run(ctx, Request{Action: "validate", Inputs: inputs, Old: old}, options, FormatText))
 }
 
 func warnings(output *Output, err error) ([]Diagnostic, error) {
@@ -249,29 +303,54 @@ func warnings(output *Output, err error) ([]Diagnostic, error) {
 
 // Default returns the custom resources with their default values filled in. It supports FormatYAML and FormatJSON.
 func Default(inputs []Input, options Options, format Format) (*Output, error) {
-	return run(Request{Action: "default", Inputs: inputs}, options, format)
+	return DefaultContext(context.Background(), inputs, options, format)
+}
+
+// DefaultContext is like [Default], but returns ctx.Err() as soon as the context ends.
+func DefaultContext(ctx context.Context, inputs []Input, options Options, format Format) (*Output, error) {
+	return run(ctx, Request{Action: "default", Inputs: inputs}, options, format)
 }
 
 // Convert converts the custom resources to the current API version. It supports FormatYAML and FormatJSON.
 func Convert(inputs []Input, options Options, format Format) (*Output, error) {
-	return run(Request{Action: "convert", Inputs: inputs}, options, format)
+	return ConvertContext(context.Background(), inputs, options, format)
+}
+
+// ConvertContext is like [Convert], but returns ctx.Err() as soon as the context ends.
+func ConvertContext(ctx context.Context, inputs []Input, options Options, format Format) (*Output, error) {
+	return run(ctx, Request{Action: "convert", Inputs: inputs}, options, format)
 }
 
 // Lint checks the rendered objects for security and reliability problems. It supports FormatText, FormatJSON and FormatYAML.
 func Lint(inputs []Input, options Options, format Format) (*Output, error) {
-	return run(Request{Action: "lint", Inputs: inputs}, options, format)
+	return LintContext(context.Background(), inputs, options, format)
+}
+
+// LintContext is like [Lint], but returns ctx.Err() as soon as the context ends.
+func LintContext(ctx context.Context, inputs []Input, options Options, format Format) (*Output, error) {
+	return run(ctx, Request{Action: "lint", Inputs: inputs}, options, format)
 }
 
 // ExplainSurvival reports which failures each Pravega deployment tolerates. It supports FormatText, FormatJSON and FormatYAML.
 func ExplainSurvival(inputs []Input, options Options, format Format) (*Output, error) {
-	return run(Request{Action: "explain", Inputs: inputs, Options: map[string]any{"survives": true}}, options, format)
+	return ExplainSurvivalContext(context.Background(), inputs, options, format)
+}
+
+// ExplainSurvivalContext is like [ExplainSurvival], but returns ctx.Err() as soon as the context ends.
+func ExplainSurvivalContext(ctx context.Context, inputs []Input, options Options, format Format) (*Output, error) {
+	return run(ctx, Request{Action: "explain", Inputs: inputs, Options: map[string]any{"survives": true}}, options, format)
 }
 
 // ExplainWhy traces a rendered value to the input fields that determine it. The object is "Kind/name", and the path is a field path
 // such as spec.template.spec.containers[0].image. It supports FormatText and FormatJSON.
 func ExplainWhy(inputs []Input, object, path string, options Options, format Format) (*Output, error) {
+	return ExplainWhyContext(context.Background(), inputs, object, path, options, format)
+}
+
+// ExplainWhyContext is like [ExplainWhy], but returns ctx.Err() as soon as the context ends.
+func ExplainWhyContext(ctx context.Context, inputs []Input, object, path string, options Options, format Format) (*Output, error) {
 	request := Request{Action: "explain", Inputs: inputs, Arguments: []string{path}, Options: map[string]any{"why": object}}
-	return run(request, options, format)
+	return run(ctx, request, options, format)
 }
 
 // ask does an action that has no inputs.
@@ -279,7 +358,7 @@ func ask(request Request, format Format) (*Output, error) {
 	if request.Options == nil {
 		request.Options = map[string]any{}
 	}
-	request.Options["output"] = word(formats, format)
+	request.Options["output"] = format.String()
 	answer, err := Call(request)
 	if err != nil {
 		return nil, err

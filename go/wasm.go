@@ -6,6 +6,7 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/tetratelabs/wazero"
@@ -13,16 +14,23 @@ import (
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 )
 
-// scripts/wasm makes it.
+// scripts/wasm builds the module.
 //
 //go:embed pravegagen.wasm
 var program []byte
 
 // Cache is a directory in which to cache the machine code compiled from the WebAssembly module. With it, later processes start about 20
-// times faster. Set it before the first call. If it is empty, the package writes no files.
+// times faster. Set it before the first call. If it is empty, the package writes no files. A directory that cannot be used is ignored.
 var Cache string
 
-// compiler makes instances of the module; each serves one call at a time.
+const (
+	pageBytes = 64 << 10
+	maxPages  = 1 << 16
+	// An instance cannot release memory, so it is discarded if it has grown beyond this size.
+	keptBytes = 64 << 20
+)
+
+// compiler creates instances of the module. Each instance serves one call at a time.
 type compiler struct {
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
@@ -30,126 +38,153 @@ type compiler struct {
 	idle    []*instance
 }
 
-// An instance keeps its functions, each of which has a stack that would have to grow anew.
 type instance struct {
 	api.Module
-	functions map[string]api.Function
+	functions map[string]api.Function // reused, because each has a stack that would have to grow again
+	pageLimit int64
+	trap      error // the first failure, after which the instance is unusable
 }
 
-func (i *instance) function(name string) api.Function {
-	if i.functions[name] == nil {
-		i.functions[name] = i.ExportedFunction(name)
-	}
-	return i.functions[name]
-}
+var load = sync.OnceValues(func() (*compiler, error) { return compileWithCache(Cache) })
 
-// An instance that had to grow beyond this is not kept.
-const keptBytes = 64 << 20
-
-var (
-	loading sync.Once
-	loaded  *compiler
-	failed  error
-)
-
-func load() (*compiler, error) {
-	ctx := context.Background()
-	config := wazero.NewRuntimeConfig()
-	if Cache != "" {
-		cache, err := wazero.NewCompilationCacheWithDir(Cache)
-		if err != nil {
-			return nil, err
+func compileWithCache(directory string) (*compiler, error) {
+	if directory != "" {
+		if cache, err := wazero.NewCompilationCacheWithDir(directory); err == nil {
+			if c, err := compile(wazero.NewRuntimeConfig().WithCompilationCache(cache)); err == nil {
+				return c, nil
+			}
+			_ = cache.Close(context.Background())
 		}
-		config = config.WithCompilationCache(cache)
 	}
+	return compile(wazero.NewRuntimeConfig())
+}
+
+func compile(config wazero.RuntimeConfig) (*compiler, error) {
+	ctx := context.Background()
 	c := &compiler{runtime: wazero.NewRuntimeWithConfig(ctx, config)}
-	// What the C library would need to write to a terminal; there is none, and no file or clock either.
-	if _, err := wasi_snapshot_preview1.Instantiate(ctx, c.runtime); err != nil {
+	// The C library imports these functions. The module gets no terminal, file or clock.
+	_, err := wasi_snapshot_preview1.Instantiate(ctx, c.runtime)
+	if err == nil {
+		c.module, err = c.runtime.CompileModule(ctx, program)
+	}
+	if err != nil {
+		_ = c.runtime.Close(ctx)
 		return nil, err
 	}
-	module, err := c.runtime.CompileModule(ctx, program)
-	c.module = module
-	return c, err
+	return c, nil
 }
 
-func (c *compiler) takeIdle() *instance {
+// takeIdle returns an instance that is within the limit, so that the result of a call does not depend on larger earlier calls.
+func (c *compiler) takeIdle(pageLimit int64) *instance {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
-	last := len(c.idle) - 1
-	if last < 0 {
-		return nil
+	for i := len(c.idle) - 1; i >= 0; i-- {
+		if idle := c.idle[i]; idle.bytes() <= pageLimit*pageBytes {
+			c.idle = slices.Delete(c.idle, i, i+1)
+			return idle
+		}
 	}
-	instance := c.idle[last]
-	c.idle = c.idle[:last]
-	return instance
+	return nil
 }
 
-func (c *compiler) take() (*instance, error) {
-	if idle := c.takeIdle(); idle != nil {
+func (c *compiler) take(pageLimit int64) (*instance, error) {
+	if idle := c.takeIdle(pageLimit); idle != nil {
 		return idle, nil
 	}
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize")
 	module, err := c.runtime.InstantiateModule(context.Background(), c.module, config)
-	return &instance{module, map[string]api.Function{}}, err
+	return &instance{Module: module, functions: map[string]api.Function{}, pageLimit: maxPages}, err
 }
 
-func (c *compiler) give(instance *instance) error {
-	if instance.Memory().Size() > keptBytes {
-		return instance.Close(context.Background())
+func (c *compiler) release(instance *instance) {
+	if instance.trap != nil || instance.bytes() > keptBytes {
+		_ = instance.Close(context.Background())
+		return
 	}
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	c.idle = append(c.idle, instance)
-	return nil
 }
 
-// call hands a request to an instance. One that stopped in the middle is thrown away.
-func call(request []byte) ([]byte, error) {
-	loading.Do(func() { loaded, failed = load() })
-	if failed != nil {
-		return nil, fmt.Errorf("%w: %w", ErrInternal, failed)
-	}
-	instance, err := loaded.take()
+// call passes a request to an instance.
+func call(request []byte, memoryLimit int64) ([]byte, error) {
+	c, err := load()
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInternal, err)
 	}
-	answer, err := exchangeIn(instance, request)
+	pageLimit := int64(maxPages)
+	if memoryLimit > 0 {
+		pageLimit = min(pageLimit, memoryLimit/pageBytes)
+	}
+	instance, err := c.take(pageLimit)
 	if err != nil {
-		_ = instance.Close(context.Background())
 		return nil, fmt.Errorf("%w: %w", ErrInternal, err)
 	}
-	return answer, loaded.give(instance)
-}
-
-// exchangeIn calls pvg_call and pvg_result_answer as C would: with a place for the result's address and the answer's, both of 32 bits, before
-// the request.
-func exchangeIn(instance *instance, request []byte) ([]byte, error) {
-	const places = 16
-	var err error
-	invoke := func(function string, arguments ...uint64) uint32 {
-		if err != nil {
-			return 0
-		}
-		var results []uint64
-		results, err = instance.function(function).Call(context.Background(), arguments...)
-		if err != nil || len(results) == 0 {
-			return 0
-		}
-		return uint32(results[0])
-	}
-	memory := instance.Memory()
-	at := invoke("malloc", uint64(len(request)+places))
-	if err != nil || at == 0 || !memory.Write(at+places, request) {
+	defer c.release(instance)
+	if instance.bytes() > pageLimit*pageBytes || int64(len(request)) >= (pageLimit-1)*pageBytes {
+		instance.trap = ErrNoMemory
 		return nil, ErrNoMemory
 	}
-	invoke("pvg_call", uint64(at+places), uint64(len(request)), uint64(at))
+	if instance.pageLimit != pageLimit {
+		instance.invoke("pvg_limit_memory", uint64(pageLimit))
+		instance.pageLimit = pageLimit
+	}
+	answer := instance.exchange(request)
+	switch {
+	case instance.trap == nil:
+		return answer, nil
+	case instance.isOutOfMemory():
+		return nil, ErrNoMemory
+	}
+	return nil, fmt.Errorf("%w: %w", ErrInternal, instance.trap)
+}
+
+func (i *instance) bytes() int64 {
+	pages, _ := i.Memory().Grow(0) // Memory.Size overflows at 4 GiB.
+	return int64(pages) * pageBytes
+}
+
+// invoke calls a function of the module. After a trap, it does nothing and returns 0.
+func (i *instance) invoke(name string, arguments ...uint64) uint32 {
+	if i.trap != nil {
+		return 0
+	}
+	if i.functions[name] == nil {
+		i.functions[name] = i.ExportedFunction(name)
+	}
+	var results []uint64
+	if results, i.trap = i.functions[name].Call(context.Background(), arguments...); len(results) == 0 {
+		return 0
+	}
+	return uint32(results[0])
+}
+
+func (i *instance) isOutOfMemory() bool {
+	results, err := i.ExportedFunction("pvg_is_out_of_memory").Call(context.Background())
+	return err == nil && results[0] != 0
+}
+
+// exchange calls pvg_call and pvg_result_answer as a C program would. The request is preceded by space for the address of the result,
+// and for the address and size of the answer.
+func (i *instance) exchange(request []byte) []byte {
+	const header = 16
+	memory := i.Memory()
+	at := i.invoke("malloc", uint64(len(request)+header))
+	if i.trap != nil {
+		return nil
+	}
+	memory.Write(at+header, request)
+	i.invoke("pvg_call", uint64(at+header), uint64(len(request)), uint64(at))
 	result, _ := memory.ReadUint32Le(at)
-	invoke("pvg_result_answer", uint64(result), uint64(at+4))
+	i.invoke("pvg_result_answer", uint64(result), uint64(at+4))
+	if i.trap != nil {
+		return nil
+	}
 	text, _ := memory.ReadUint32Le(at + 4)
 	size, _ := memory.ReadUint32Le(at + 8)
 	view, _ := memory.Read(text, size)
-	answer := append([]byte(nil), view...)
-	invoke("pvg_result_free", uint64(result))
-	invoke("free", uint64(at))
-	return answer, err
+	answer := slices.Clone(view)
+	i.invoke("pvg_result_free", uint64(result))
+	i.invoke("free", uint64(at))
+	return answer
 }

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Usage: scripts/with go library -- tests/api/go-module/run.sh COMMAND
+# Usage: scripts/with go library -- tests/api/go-module/run.sh COMMAND [--bench]
 #
 # Runs the tests of bindings/go against the package in go/, with the committed WebAssembly module and with the native library. Then
 # builds a program that gets the package from a git URL, without a C compiler, and compares its output with that of COMMAND.
-# The module must reach 0.4 of the native library's speed.
+# The module must reach 0.4 of the native library's speed. --bench also measures the delay and the cost of cancellation.
 set -euo pipefail
 
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../../.." && pwd)
@@ -15,11 +15,21 @@ export GOMODCACHE=$stage/modules GOFLAGS="-modcacherw -trimpath" GOWORK=off
 # The tests import the package by its old name, so it gets that.
 mkdir -p -- "$stage/bindings/go"
 ln -s -- "$root/golden" "$root/examples" "$stage"
-cp -- "$root"/go/*.go "$root"/bindings/go/*_test.go "$root/go/pravegagen.wasm" "$stage/bindings/go"
+cp -- "$root"/bindings/go/*_test.go "$stage/bindings/go"
+cp -- "$root"/go/* "$stage/bindings/go"
 (
   cd -- "$stage/bindings/go"
-  go mod init pravegagen && go mod tidy
+  go mod init pravegagen
+  # The package comment states the versions of wazero that are tested.
+  read -r newest oldest < <(sed -n 's/.*tested with wazero \(v[0-9.]*\) and with \(v[0-9.]*\),.*/\1 \2/p' pravegagen.go)
+  go get "github.com/tetratelabs/wazero@$oldest"
+  CGO_ENABLED=0 go test -count=1 -run 'Example|MemoryLimit|Cache' .
+  go get "github.com/tetratelabs/wazero@$newest" && go mod tidy
   CGO_ENABLED=0 go test -count=1 .
+  if (($# > 1)); then
+    CGO_ENABLED=0 go test -run '^$' -bench Cancel -benchtime 16x .
+    CGO_ENABLED=0 go test -run '^$' -bench ContextCost -benchtime 3000x .
+  fi
   go test -count=1 -tags pravegagen_native .
 )
 

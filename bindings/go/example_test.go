@@ -1,0 +1,1 @@
+../../go/example_test.go

@@ -1,0 +1,241 @@
+//go:build go1.21
+
+package pravegagen
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Client performs requests to the Kubernetes API server for a [Loop] or a [Reconciler]. If the server rejects a request, the method
+// must return an error that wraps an [*APIError]. The library decides whether the failure matters.
+type Client interface {
+	// Read returns the JSON of an object or a list. It must read from the API server, never from a cache.
+	Read(ctx context.Context, read Read) ([]byte, error)
+	// Write performs one write.
+	Write(ctx context.Context, write Write) error
+}
+
+// APIError is a failure that the API server reported.
+type APIError struct {
+	Code    int // the HTTP status code; use 404 also for a kind that the server does not know
+	Message string
+}
+
+func (e *APIError) Error() string { return e.Message }
+
+// statusCode returns the code of an APIError, or 0 for any other error.
+func statusCode(err error) int {
+	var rejected *APIError
+	if errors.As(err, &rejected) {
+		return rejected.Code
+	}
+	return 0
+}
+
+// Read is a request for one object or a list of objects.
+type Read struct {
+	ID            string
+	APIVersion    string
+	Kind          string
+	Namespace     string // empty for a cluster-scoped kind; for other kinds, see Loop and Reconciler
+	Name          string // empty for a list
+	LabelSelector string // restricts a list; can be empty
+}
+
+// Verb identifies what a Write does.
+type Verb string
+
+// Values of Verb.
+const (
+	VerbApply  Verb = "apply"  // server-side apply of Body, with force
+	VerbPatch  Verb = "patch"  // a JSON merge patch with Body
+	VerbDelete Verb = "delete" // deletion, with Object.UID as a precondition if it is set
+	VerbExec   Verb = "exec"   // runs Command in a container of the pod; an exit code other than 0 is an error
+)
+
+// Write is a request that changes the cluster.
+type Write struct {
+	Verb               Verb
+	Object             Reference
+	Subresource        string          // "status" or empty
+	Body               json.RawMessage // for VerbApply and VerbPatch
+	FieldManager       string          // for VerbApply and VerbPatch
+	PropagationPolicy  string          // for VerbDelete; can be empty
+	GracePeriodSeconds *int64          // for VerbDelete; can be nil
+	Container          string          // for VerbExec
+	Command            []string        // for VerbExec
+}
+
+// String describes the write, such as "apply StatefulSet/zk".
+func (w Write) String() string {
+	text := fmt.Sprintf("%s %s/%s", w.Verb, w.Object.Kind, w.Object.Name)
+	if w.Subresource != "" {
+		text += "/" + w.Subresource
+	}
+	return text
+}
+
+// Phase tells the caller what to do after a step.
+type Phase string
+
+// Values of Phase.
+const (
+	PhaseWrite   Phase = "write"   // the step changes the cluster; continue immediately
+	PhaseWait    Phase = "wait"    // continue after a few seconds, or when an object changes
+	PhaseDone    Phase = "done"    // the cluster matches the input
+	PhaseBlocked Phase = "blocked" // manual action is required; see Message and Blockers
+)
+
+// Result describes one step of a [Loop] or a [Reconciler].
+type Result struct {
+	Phase    Phase  `json:"state"`
+	Origin   string // the creator of the running cluster: "none", "pravegagen" or "upstream"
+	Title    string // the current stage
+	Risk     string // as in Step.Risk
+	Message  string // the current action, the condition that a wait is missing, or the reason why the step is blocked
+	Writes   []Write
+	Blockers []Blocker
+	Statuses []ResourceStatus // only from a Loop
+	Plan     *Stages          // only from a Loop, if the step starts a new plan
+	Warnings []Diagnostic     // only from a Loop
+}
+
+// ResourceStatus is the status that an operator would write to a custom resource.
+type ResourceStatus struct {
+	Kind      string
+	Namespace string
+	Name      string
+	Status    json.RawMessage
+}
+
+// Loop updates a cluster to match a set of custom resources. The library selects the objects to read, detects a first installation,
+// and evaluates every wait. An interrupted update is safe: a new Loop continues from the live objects.
+//
+// If the resources have no namespace, neither do the reads and writes, and the Client uses its default namespace. A Loop is not safe
+// for concurrent use.
+type Loop struct {
+	Client  Client
+	Inputs  []Input // the custom resources; they can change between steps
+	Options Options
+
+	progress string // lets the library continue a plan without repeating its checks
+}
+
+// Preview reads the cluster and returns the next step without performing it.
+func (l *Loop) Preview(ctx context.Context) (*Result, error) {
+	result, _, err := l.next(ctx)
+	return result, err
+}
+
+// Step reads the cluster and performs the next step. If a write fails, it returns the step and the error, and can be called again.
+func (l *Loop) Step(ctx context.Context) (*Result, error) {
+	result, progress, err := l.next(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := performWrites(ctx, l.Client, result.Writes); err != nil {
+		return result, err
+	}
+	l.progress = progress
+	return result, nil
+}
+
+// Run performs steps until the cluster matches the input. It pauses for the interval after a wait, and after a write that conflicts
+// with a concurrent change. It returns a [*BlockedError] if manual action is required. Use the context to set a timeout.
+func (l *Loop) Run(ctx context.Context, interval time.Duration) error {
+	for {
+		result, err := l.Step(ctx)
+		switch {
+		case err != nil && statusCode(err) != codeConflict:
+			return err
+		case err != nil || result.Phase == PhaseWait:
+			select {
+			case <-time.After(interval):
+			case <-ctx.Done():
+				return fmt.Errorf("pravegagen: %s: %w", result.Message, ctx.Err())
+			}
+		case result.Phase == PhaseBlocked:
+			if len(result.Blockers) == 0 {
+				return &BlockedError{[]Blocker{{Message: result.Message}}}
+			}
+			return &BlockedError{result.Blockers}
+		case result.Phase == PhaseDone:
+			return nil
+		}
+	}
+}
+
+func (l *Loop) next(ctx context.Context) (result *Result, progress string, err error) {
+	request := l.Options.request(Request{Action: "next", Inputs: l.Inputs}, FormatJSON)
+	if l.progress != "" {
+		request.Live = []Input{{Name: "progress", Data: []byte(l.progress)}}
+	}
+	var step struct {
+		Result
+		Progress string
+	}
+	if step.Warnings, err = callWithReads(ctx, l.Client, request, &step); err != nil {
+		return nil, "", err
+	}
+	return &step.Result, step.Progress, nil
+}
+
+const (
+	codeNotFound = 404
+	codeConflict = 409
+)
+
+// callWithReads repeats a request, with the answers to the reads that it returns, until it needs no more. It decodes the final output.
+func callWithReads(ctx context.Context, client Client, request Request, into any) ([]Diagnostic, error) {
+	if client == nil {
+		return nil, fmt.Errorf("%w: Client is not set", ErrBadArgument)
+	}
+	for {
+		answer, err := CallContext(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		var output struct{ Reads []Read }
+		if err = answer.Decode(&output); err == nil && len(output.Reads) == 0 {
+			if err = answer.Decode(into); err == nil {
+				return answer.Warnings, nil
+			}
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%w: %w", ErrInternal, err)
+		}
+		answered := request.Live
+		for _, read := range output.Reads {
+			if slices.ContainsFunc(answered, func(input Input) bool { return input.Name == read.ID }) {
+				return nil, fmt.Errorf("%w: the read %s was requested twice", ErrInternal, read.ID)
+			}
+			data, err := client.Read(ctx, read)
+			if ctx.Err() != nil {
+				return nil, ctx.Err()
+			}
+			if err != nil {
+				data, _ = json.Marshal(map[string]any{"apiVersion": "v1", "kind": "Status", "code": statusCode(err), "message": err.Error()})
+			}
+			request.Live = append(request.Live, Input{Name: read.ID, Data: data})
+		}
+	}
+}
+
+// performWrites stops at the first write that fails.
+func performWrites(ctx context.Context, client Client, writes []Write) error {
+	for _, write := range writes {
+		err := ctx.Err()
+		if err == nil {
+			err = client.Write(ctx, write)
+		}
+		if err != nil && (write.Verb != VerbDelete || statusCode(err) != codeNotFound) {
+			return fmt.Errorf("%s: %w", write, err)
+		}
+	}
+	return nil
+}

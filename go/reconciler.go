@@ -1,0 +1,91 @@
+//go:build go1.21
+
+package pravegagen
+
+import (
+	"context"
+	"time"
+)
+
+// Reconciler is the core of an operator. It reads the custom resources of one namespace from the cluster, updates their objects, and
+// writes their status. Annotations on the resources control it, as the manual's page about the operator describes.
+//
+// A read without a namespace applies to all namespaces. A Reconciler is not safe for concurrent use. It can be replaced by a new one at
+// any time, but keep it between calls: a new one repeats the checks of the current plan.
+type Reconciler struct {
+	Client      Client
+	Namespace   string
+	Settings    []string // see Options.Settings
+	MemoryLimit int64    // see Request.MemoryLimit
+
+	remembered []Input // the progress and the last failure of each group
+}
+
+// Outcome is one step for a group of linked custom resources.
+type Outcome struct {
+	Result
+	ID     string  // identifies the group
+	Events []Event // Events for the caller to record; empty if Err is set
+	Err    error   `json:"-"` // the write that failed; the remaining writes of this step were skipped
+}
+
+// Event is a Kubernetes Event about a custom resource.
+type Event struct {
+	Object  Reference
+	Type    string // "Normal" or "Warning"
+	Reason  string
+	Message string
+}
+
+// Reconcile performs one step for each group of linked resources. It returns no outcomes if the namespace has no custom resources. An
+// invalid resource or a failed write affects only the outcome of its own group.
+//
+// Call it again when an object changes, and also immediately after PhaseWrite, a few seconds after PhaseWait or a failed write, and
+// about a minute after PhaseBlocked.
+func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, error) {
+	options := map[string]any{"namespace": r.Namespace, "now": now.UTC().Format(time.RFC3339), "set": r.Settings}
+	var output struct {
+		Steps []struct {
+			Outcome
+			Progress string
+		}
+	}
+	previous := r.remembered
+	request := Request{Action: "reconcile", Options: options, Live: append([]Input{}, previous...), MemoryLimit: r.MemoryLimit}
+	if _, err := callWithReads(ctx, r.Client, request, &output); err != nil {
+		return nil, err
+	}
+	r.remembered = nil
+	var outcomes []Outcome
+	for _, step := range output.Steps {
+		progress, failure := "progress/"+step.ID, "failure/"+step.ID
+		if step.Err = performWrites(ctx, r.Client, step.Writes); step.Err == nil {
+			r.remember(progress, step.Progress)
+		} else {
+			step.Events = nil
+			r.remember(progress, textNamed(previous, progress))
+			if statusCode(step.Err) == codeConflict || ctx.Err() != nil {
+				r.remember(failure, textNamed(previous, failure))
+			} else {
+				r.remember(failure, step.Err.Error())
+			}
+		}
+		outcomes = append(outcomes, step.Outcome)
+	}
+	return outcomes, ctx.Err()
+}
+
+func (r *Reconciler) remember(name, text string) {
+	if text != "" {
+		r.remembered = append(r.remembered, Input{Name: name, Data: []byte(text)})
+	}
+}
+
+func textNamed(inputs []Input, name string) string {
+	for _, input := range inputs {
+		if input.Name == name {
+			return string(input.Data)
+		}
+	}
+	return ""
+}
