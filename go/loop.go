@@ -94,7 +94,7 @@ const (
 // Result describes one step of a [Loop] or a [Reconciler].
 type Result struct {
 	Phase    Phase  `json:"state"`
-	Origin   string // the creator of the running cluster: "none", "pravegagen" or "upstream"
+	Origin   string // the creator of the running cluster: "none", "pravegagen", "operator" (one built on this library) or "upstream"
 	Title    string // the current stage
 	Risk     string // as in Step.Risk
 	Message  string // the current action, the condition that a wait is missing, or the reason why the step is blocked

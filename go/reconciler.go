@@ -15,8 +15,7 @@ import (
 type Reconciler struct {
 	Client      Client
 	Namespace   string
-	Settings    []string // see Options.Settings
-	MemoryLimit int64    // see Request.MemoryLimit
+	MemoryLimit int64 // see Request.MemoryLimit
 
 	remembered []Input // the progress and the last failure of each group
 }
@@ -43,7 +42,7 @@ type Event struct {
 // Call it again when an object changes, and also immediately after PhaseWrite, a few seconds after PhaseWait or a failed write, and
 // about a minute after PhaseBlocked.
 func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, error) {
-	options := map[string]any{"namespace": r.Namespace, "now": now.UTC().Format(time.RFC3339), "set": r.Settings}
+	options := map[string]any{"namespace": r.Namespace, "now": now.UTC().Format(time.RFC3339)}
 	var output struct {
 		Steps []struct {
 			Outcome

@@ -6,11 +6,13 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 )
 
@@ -44,6 +46,26 @@ type instance struct {
 	pageLimit int64
 	trap      error // the first failure, after which the instance is unusable
 }
+
+// linearMemory is the memory of an instance. wazero's default grows with append, whose copy cannot be preempted. If the garbage
+// collector starts during a copy of hundreds of megabytes, the whole program stops until the copy ends.
+type linearMemory struct{ bytes []byte }
+
+func (m *linearMemory) Reallocate(size uint64) []byte {
+	if size > uint64(cap(m.bytes)) {
+		const chunkBytes = 1 << 20
+		larger := make([]byte, size, min(size+size/2, maxPages*pageBytes))
+		for at := 0; at < len(m.bytes); at += chunkBytes {
+			copy(larger[at:], m.bytes[at:min(at+chunkBytes, len(m.bytes))])
+			runtime.Gosched()
+		}
+		m.bytes = larger
+	}
+	m.bytes = m.bytes[:size]
+	return m.bytes
+}
+
+func (m *linearMemory) Free() { m.bytes = nil }
 
 var load = sync.OnceValues(func() (*compiler, error) { return compileWithCache(Cache) })
 
@@ -92,7 +114,8 @@ func (c *compiler) take(pageLimit int64) (*instance, error) {
 		return idle, nil
 	}
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize")
-	module, err := c.runtime.InstantiateModule(context.Background(), c.module, config)
+	allocator := experimental.MemoryAllocatorFunc(func(_, _ uint64) experimental.LinearMemory { return &linearMemory{} })
+	module, err := c.runtime.InstantiateModule(experimental.WithMemoryAllocator(context.Background(), allocator), c.module, config)
 	return &instance{Module: module, functions: map[string]api.Function{}, pageLimit: maxPages}, err
 }
 

@@ -58,11 +58,15 @@ func TestLoopRepeatsAFailedStep(t *testing.T) {
 }
 
 func TestLoopDoesNotTreatAFailedReadAsAnEmptyCluster(t *testing.T) {
-	for _, failure := range []error{errors.New("connection refused"), &pravegagen.APIError{Code: 403, Message: "denied"}} {
+	for want, failure := range map[pravegagen.Phase]error{
+		pravegagen.PhaseWait:    errors.New("connection refused"),
+		pravegagen.PhaseBlocked: &pravegagen.APIError{Code: 403, Message: "denied"},
+	} {
 		client := &scriptedClient{readError: failure}
 		loop := pravegagen.Loop{Client: client, Inputs: inputs(zk)}
-		if err := loop.Run(context.Background(), time.Millisecond); err == nil || !strings.Contains(err.Error(), failure.Error()) || len(client.writes) > 0 {
-			t.Errorf("%v: got %v; performed %v", failure, err, client.writes)
+		result, err := loop.Step(context.Background())
+		if err != nil || result.Phase != want || !strings.Contains(result.Message, failure.Error()) || len(client.writes) > 0 {
+			t.Errorf("%v: got %+v, %v; performed %v", failure, result, err, client.writes)
 		}
 	}
 }

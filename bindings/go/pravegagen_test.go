@@ -192,7 +192,7 @@ func TestBadArguments(t *testing.T) {
 		"setting":     second(pravegagen.Render(inputs(zk), pravegagen.Options{Settings: []string{"x"}})),
 		"field":       second(pravegagen.ExplainField("No.such", pravegagen.FormatText)),
 		"kind":        second(pravegagen.Schema("Pod", pravegagen.FormatJSON)),
-		"kind of crd": second(pravegagen.CRD("RenderConfig", false, pravegagen.FormatYAML)),
+		"kind of crd": second(pravegagen.CRD("Pod", false, pravegagen.FormatYAML)),
 	} {
 		if !errors.As(err, &invalid) {
 			t.Errorf("%s: %v", name, err)
