@@ -1,4 +1,4 @@
-# A promise without a stack.
+# An assertion for bookies without their PravegaCluster.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
@@ -9,3 +9,8 @@ apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zk, namespace: streams}
 spec: {}
+---
+apiVersion: bookkeeper.pravega.io/v1alpha1
+kind: BookkeeperCluster
+metadata: {name: bk, namespace: streams}
+spec: {envVars: variables}
