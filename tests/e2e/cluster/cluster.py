@@ -112,6 +112,9 @@ class Stack:
     def kubectl(self, *words: object, text: str | None = None) -> str:
         return self.cluster.kubectl("-n", self.namespace, *words, text=text)
 
+    def apply(self, *objects: Any) -> None:
+        self.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+
     def _own(self, kinds: str) -> list[Any]:
         return list(self.cluster.get("-n", self.namespace, kinds, "-l", "app!=test-client")["items"])
 

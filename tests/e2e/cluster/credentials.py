@@ -4,8 +4,8 @@ from __future__ import annotations
 import json
 import pathlib
 import re
-import subprocess
 
+import cert_manager
 from certificates import Authority, secret
 from cluster import HERE, Cluster, Failed, Stack, wait_until
 from pages import Typist, blocks
@@ -64,10 +64,7 @@ class Owner:
 
 
 def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    found = subprocess.run([HERE.parent / "control-plane/definitions.sh", "Certificate.cert-manager.io"], check=True, stdout=subprocess.PIPE, text=True)
-    definition = pathlib.Path(found.stdout.strip()).read_text()
-    cluster.kubectl("apply", "--server-side", "-f", "-", text=definition)
-    cluster.kubectl("wait", "--for=condition=established", "-f", "-", text=definition)
+    cert_manager.start(cluster)
     owner = Owner(cluster, pravegagen)
     owner.typist.types("pravegagen init >cluster.yaml\npravegagen render cluster.yaml | kubectl apply --server-side -f -\n"
                        "pravegagen status --wait=10m cluster.yaml\n")

@@ -11,7 +11,8 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from certificates import PASSWORD, Authority, secret
+import cert_manager
+from certificates import Authority, secret
 from cluster import HERE, Cluster, Failed, K, Stack, wait_until
 
 FILES = HERE.parents[2] / "examples/gallery"
@@ -32,7 +33,7 @@ class Surroundings:
     outside: Callable[[], str] = lambda: ""
 
     def apply(self, *objects: dict[str, Any]) -> None:
-        self.stack.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
+        self.stack.apply(*objects)
 
     def start(self, program: str, *arguments: object, port: int = PORT) -> None:
         """A server outside of the Kubernetes cluster; ends with that."""
@@ -83,12 +84,9 @@ def users(around: Surroundings) -> None:
     around.stack.variables.update(CLIENT_USER=USER, CLIENT_PASSWORD=USERS_PASSWORD)
 
 
-def signed(around: Surroundings, certificates: list[dict[str, Any]]) -> None:
-    """Does what cert-manager would."""
-    authority = around.authority()
-    around.apply(secret("key-stores", {"password": PASSWORD}))
-    around.apply(*map(authority.answer, certificates))
-    trust(around, (authority.folder / "ca.crt").read_bytes())
+def issuer(around: Surroundings) -> None:
+    cert_manager.start(around.cluster)
+    cert_manager.create_issuer(around.stack)
 
 
 def node_ports(around: Surroundings) -> None:
@@ -210,7 +208,7 @@ ENTRIES = {
                             "PravegaCluster.spec.pravega.segmentStoreResources={}", "RenderConfig.spec.autoscaling.segmentStore.min=2",
                             "PravegaCluster.spec.pravega.controllerReplicas=1")),
     "users": Entry(users, SCALES_SOON, ("watermark", "scale")),
-    "tls": Entry(steps=("watermark",)),
+    "tls": Entry(issuer, steps=("watermark",)),
     "node-ports": Entry(node_ports),
     "nfs": Entry(nfs, applied=export_is_handed_over),
     "hdfs": Entry(hdfs, (f"PravegaCluster.spec.pravega.longtermStorage.hdfs.uri=hdfs://{OUTSIDE}:8020/",
@@ -236,12 +234,8 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str, settings: tupl
                   "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "50Gi"}}}})
     entry.before(around)
     objects = around.render(*(word for setting in entry.settings + settings for word in ("--set", setting)), file)
-    certificates = [one for one in objects if one["kind"] == "Certificate"]
-    if certificates:
-        signed(around, certificates)
     began = time.monotonic()
-    wanted = [one for one in objects if one["kind"] != "Certificate"]
-    cluster.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": wanted}))
+    cluster.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
     entry.applied(around)
     stack.wait()
     stack.outside = around.outside()

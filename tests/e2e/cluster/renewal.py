@@ -1,4 +1,4 @@
-"""Certificates are renewed, and the old ones expire, while a client writes. Nothing is restarted manually."""
+"""cert-manager renews the certificates, and the old ones expire, while a client writes. Nothing is restarted manually."""
 from __future__ import annotations
 
 import json
@@ -6,11 +6,11 @@ import pathlib
 import time
 from typing import Any
 
-from certificates import PASSWORD, Authority, secret
+import cert_manager
 from cluster import Cluster, Failed, Stack, timed, wait_until
 from moves import CONFIG, PV, ZK, Owner
 
-LIFETIME = 600  # seconds; it covers the installation and the restarts
+LIFETIME = 600  # seconds; it covers the installation and the restarts. Only cert-manager's webhook, which does not run, requires an hour.
 SETTINGS: dict[str, object] = {
     f"{CONFIG}.certManager": {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "key-stores", "key": "password"}},
     f"{ZK}.image": {"repository": "pravega/zookeeper", "tag": "0.2.15"},  # This version does not reload its certificate.
@@ -22,10 +22,6 @@ SETTINGS: dict[str, object] = {
 # For each container: its Secret, its TLS port, and the number of pods that must stay ready.
 SERVERS = {"zookeeper": ("zookeeper-tls", 2181, 2), "pravega-controller": ("controller-tls", 9090, 1),
            "pravega-segmentstore": ("segment-store-tls", 12345, 1)}
-
-
-def apply(stack: Stack, objects: list[Any]) -> None:
-    stack.kubectl("apply", "--server-side", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
 
 
 def servers(container: str, pods: list[Any]) -> list[Any]:
@@ -53,21 +49,18 @@ def renewal(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner.typist.types(f"{owner.command('render -n default -o json')} > objects.json\n")
     objects = json.loads((owner.typist.folder / "objects.json").read_text())
     certificates = [one for one in objects if one["kind"] == "Certificate"]
-    authority = Authority(owner.typist.folder / "authority")
-    stack.trusts = "clients"
-    apply(stack, [secret("key-stores", {"password": PASSWORD}), secret("clients", {"ca.crt": (authority.folder / "ca.crt").read_bytes()}),
-                  *(authority.answer(one, LIFETIME) for one in certificates)])
+    cert_manager.start(cluster)
+    cert_manager.create_issuer(stack)
+    stack.apply(*({**one, "spec": {**one["spec"], "duration": f"{LIFETIME}s"}} for one in certificates))
+    stack.kubectl("wait", "--for=condition=Ready", "certificate", "--all", "--timeout=2m")
     expiry = time.monotonic() + LIFETIME
     with timed("installed"):
-        apply(stack, [one for one in objects if one not in certificates])
+        stack.apply(*objects)  # This restores the default lifetime for the next certificates.
         stack.wait()
         stack.serves(100)
 
     def renew() -> None:
-        serials = {}
-        for one in certificates:
-            apply(stack, [authority.answer(one)])
-            serials[one["spec"]["secretName"]] = authority.last_serial()
+        serials = {one["spec"]["secretName"]: cert_manager.renew(stack, one["metadata"]["name"]) for one in certificates}
         with timed("every server presents the renewed certificate"):
             wait_until("the renewed certificates are in use", expiry - time.monotonic(), lambda: outdated(stack, serials))
         stack.wait()

@@ -1,0 +1,51 @@
+"""The real cert-manager (see cert-manager/main.go) with a private CA."""
+from __future__ import annotations
+
+import base64
+import json
+import subprocess
+import time
+from typing import Any
+
+from certificates import PASSWORD, secret, serial_of
+from cluster import HERE, Cluster, K, Stack, wait_until
+
+METRICS = "10.0.0.1:9402"
+
+
+def start(cluster: Cluster) -> None:
+    """Installs the CRDs and starts the controller, which ends with the cluster."""
+    built = subprocess.check_output([HERE / "cert-manager/build.sh"], text=True).strip()
+    cluster.kubectl("apply", "--server-side", "-f", f"{built}/crds")
+    cluster.kubectl("wait", "--for=condition=established", "-f", f"{built}/crds")
+    with (cluster.state / "logs/cert-manager.log").open("w") as log:
+        subprocess.Popen([K, "--sh", f"{built}/cert-manager"], stdout=log, stderr=log)
+
+
+def create_issuer(stack: Stack) -> None:
+    """Creates the CA Issuer `ca` and the Secret `key-stores` in the stack's namespace. The stack's clients then trust only this CA."""
+    def resource(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
+        return {"apiVersion": "cert-manager.io/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
+
+    stack.apply(resource("Issuer", "root", {"selfSigned": {}}),
+                resource("Certificate", "ca", {"isCA": True, "commonName": "ca", "secretName": "ca", "duration": "8760h", "issuerRef": {"name": "root"}}))
+    stack.kubectl("wait", "--for=condition=Ready", "certificate/ca", "--timeout=2m")
+    stack.apply(resource("Issuer", "ca", {"ca": {"secretName": "ca"}}), secret("key-stores", {"password": PASSWORD}),
+                secret("clients", {"ca.crt": certificate_in(stack, "ca")}))
+    stack.trusts = "clients"
+
+
+def certificate_in(stack: Stack, secret_name: str) -> bytes:
+    return base64.b64decode(stack.cluster.get("-n", stack.namespace, "secret", secret_name)["data"]["tls.crt"])
+
+
+def renew(stack: Stack, name: str) -> str:
+    """Triggers the renewal of a Certificate as `cmctl renew` does, waits for it, and returns the new serial number."""
+    secret_name = stack.cluster.get("-n", stack.namespace, "certificate", name)["spec"]["secretName"]
+    old = certificate_in(stack, secret_name)
+    issuing = {"type": "Issuing", "status": "True", "reason": "ManuallyTriggered", "message": "The test triggered a renewal",
+               "lastTransitionTime": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())}
+    patch = [{"op": "add", "path": "/status/conditions/-", "value": issuing}]
+    stack.kubectl("patch", "certificate", name, "--subresource=status", "--type=json", "-p", json.dumps(patch))
+    wait_until(f"cert-manager renews {name}", 120, lambda: "the Secret is unchanged" if certificate_in(stack, secret_name) == old else "")
+    return serial_of(certificate_in(stack, secret_name))
