@@ -68,7 +68,8 @@ run apiserver kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address
   --kubelet-preferred-address-types=InternalIP --kubelet-client-certificate="$pki/admin.crt" --kubelet-client-key="$pki/admin.key" \
   --service-account-issuer="https://kubernetes.default.svc.$domain" --service-account-key-file="$pki/sa.pub" \
   --service-account-signing-key-file="$pki/sa.key" --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction \
-  --allow-privileged=true --profiling=false
+  --allow-privileged=true --profiling=false \
+  --feature-gates=MutatingAdmissionPolicy=true --runtime-config=admissionregistration.k8s.io/v1beta1=true
 ready "https://$master:6443/readyz"
 run controllers kube-controller-manager --kubeconfig="$pki/controllers.kubeconfig" --leader-elect=false --profiling=false \
   --use-service-account-credentials=true --service-account-private-key-file="$pki/sa.key" --root-ca-file="$pki/ca.crt" \
