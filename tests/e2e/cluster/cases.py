@@ -191,7 +191,8 @@ ALL = {
     "smaller": Case(smaller, 5),
     "secrets": Case(credentials.follows, 1),
     "operators": Case(moves.from_operators, 2),
-    "update": Case(moves.update),
+    "update": Case(functools.partial(moves.update, commit="eb6d549")),
+    "update-69744f7": Case(functools.partial(moves.update, commit="69744f7")),
     "upgrades": Case(moves.upgrades, 1),
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),
@@ -201,4 +202,6 @@ ALL = {
     **{f"gallery-{name}": Case(functools.partial(gallery.endures, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
     **cases_of_modules(),
 }
+# These cases are the first part of the gallery cases, so --all omits them.
+SHORT = {f"serves-{name}": Case(functools.partial(gallery.serves, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()}
 DEFAULT = ("readme", "tls")

@@ -11,7 +11,6 @@ from pages import Typist
 
 CONFIG, ZK, BK, PV = (f"{kind}.spec" for kind in ("RenderConfig", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster"))
 TWO_COPIES = {f'{PV}.pravega.options["bookkeeper.{size}.size"]': "2" for size in ("ensemble", "write.quorum", "ack.quorum")}
-FIRST = "69744f7"  # the commit whose users every release must take over
 POLICIES = {f"{CONFIG}.networkPolicy.enabled": True}
 
 
@@ -76,12 +75,12 @@ def from_operators(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         owner.stack.serves()
 
 
-def update(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    """What the first pravegagen made of the README's example is taken over as the changelog has it; ZooKeeper keeps its majority."""
+def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str) -> None:
+    """A plan updates the README's example, as a released commit rendered it, while a client writes. ZooKeeper keeps its quorum."""
     owner = Owner(cluster, pravegagen, {})
     owner.stack = Stack(cluster, "streams", "pv-pravega-controller")
-    then = f"git -C {shlex.quote(str(HERE))} show {FIRST}:golden/hardened/minimal"
-    with timed(f"the objects of {FIRST} serve"):
+    then = f"git -C {shlex.quote(str(HERE))} show {commit}:golden/hardened/minimal"
+    with timed(f"the objects of {commit} serve"):
         owner.typist.types(f"{then}/input.yaml > cluster.yaml\nkubectl create namespace streams\n"
                            f"{then}/expected.yaml | kubectl apply --server-side -f -\n")
         owner.stack.wait()
@@ -91,7 +90,8 @@ def update(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     with counts.open("w") as file:
         subprocess.Popen([K, "-n", "streams", "get", "statefulset/zk", "--watch", "-o", "jsonpath={.status.readyReplicas},"], stdout=file,
                          stderr=subprocess.DEVNULL)  # ends with the cluster
-    owner.changes("taken over", {})
+    owner.changes("updated", {})
+    print(f"      {owner.stack.written} acknowledged events were read back", flush=True)
     if set(counts.read_text().split(",")[:-1]) != {"2", "3"}:
         raise Failed(f"members of ZooKeeper are to restart one by one; ready were {counts.read_text()}")
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What pravegagen renders serves clients on real nodes; see README.md."""
+"""Tests the rendered manifests on a Kubernetes cluster with real nodes. See README.md."""
 from __future__ import annotations
 
 import argparse
@@ -9,9 +9,19 @@ import pathlib
 import shutil
 import sys
 import time
+import traceback
 
 import cases
 from cluster import Cluster, Failed
+
+
+def keep_logs(cluster: Cluster, directory: pathlib.Path) -> None:
+    with contextlib.suppress(Failed, OSError):  # Pods can be deleted meanwhile, and the cluster can have ended.
+        shutil.copytree(cluster.state / "logs", directory / "cluster", dirs_exist_ok=True)
+        (directory / "events").write_text(cluster.kubectl("get", "pods,events", "--all-namespaces", "-o", "wide"))
+    for pods in cluster.state.glob("node-*/log/pods"):
+        with contextlib.suppress(OSError):
+            shutil.copytree(pods, directory, dirs_exist_ok=True)
 
 
 def main() -> int:
@@ -19,25 +29,26 @@ def main() -> int:
     parser.add_argument("--pravegagen", metavar="BIN", type=pathlib.Path, default=os.environ.get("PRAVEGAGEN"), help="the program to test")
     parser.add_argument("--all", action="store_true", help="every case")
     parser.add_argument("--logs", metavar="FOLDER", type=pathlib.Path, help="keep the pods' logs of a case that fails there")
-    parser.add_argument("cases", nargs="*", metavar="CASE", help=f"of {', '.join(cases.ALL)} (default: {' '.join(cases.DEFAULT)})")
+    parser.add_argument("cases", nargs="*", metavar="CASE", help=f"of {', '.join(cases.ALL)} (default: {' '.join(cases.DEFAULT)}). "
+                        "serves-NAME runs gallery-NAME without its faults")
     options = parser.parse_args()
-    if unknown := set(options.cases) - set(cases.ALL):
+    known = cases.ALL | cases.SHORT
+    if unknown := set(options.cases) - set(known):
         parser.error(f"unknown: {', '.join(sorted(unknown))}")
     if not options.pravegagen or not os.access(options.pravegagen, os.X_OK):
         parser.error("--pravegagen BIN (or PRAVEGAGEN) must name the program")
     table = []
     for name in cases.ALL if options.all else options.cases or cases.DEFAULT:
         print(f"== {name}", flush=True)
-        case, began, result = cases.ALL[name], time.monotonic(), "passed"
+        case, began, result = known[name], time.monotonic(), "passed"
         with contextlib.closing(Cluster(case.nodes, case.domain)) as cluster:
             try:
                 case.run(cluster, options.pravegagen.resolve())
-            except Failed as failure:
+            except Exception as failure:  # noqa: BLE001 - a bug in one case must not skip the others.
                 result = "FAILED"
-                print(f"FAIL  {str(failure).strip()}", flush=True)
+                print(f"FAIL  {str(failure).strip() if isinstance(failure, Failed) else traceback.format_exc()}", flush=True)
                 if options.logs:
-                    for pods in cluster.state.glob("node-*/log/pods"):
-                        shutil.copytree(pods, options.logs / name, dirs_exist_ok=True)
+                    keep_logs(cluster, options.logs / name)
         table.append((name, result, time.monotonic() - began))
     print()
     for name, result, seconds in table:
