@@ -56,6 +56,12 @@ void check_peer_selector(const std::optional<Value>& selector, const FieldPath& 
   const auto check = [&](FieldPath place, std::string_view what, const std::optional<std::string>& problem) {
     if (problem) context.error(Code::illegal_label, std::move(place), concat({"the label ", what, " ", *problem}));
   };
+  for (const Member& field : members(*selector)) {
+    if (field.key == "matchLabels" || field.key == "matchExpressions") continue;
+    context.error(Code::misplaced_value, path / field.key,
+                  "a selector has only matchLabels and matchExpressions; without them, it would allow all pods or namespaces",
+                  "move this label under matchLabels", Point::key);
+  }
   for (const Member& label : members(at(*selector, "matchLabels"))) {
     check(path / "matchLabels" / label.key, "key", qualified_name_problem(label.key));
     if (label.value.is_string()) check(path / "matchLabels" / label.key, "value", label_value_problem(label.value.string()));
