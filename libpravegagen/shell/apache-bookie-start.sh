@@ -7,24 +7,24 @@ zookeeper() {
     # shellcheck disable=SC2086 # BOOKIE_EXTRA_OPTS is a list of words.
     java -cp '/opt/bookkeeper/lib/*' $BOOKIE_EXTRA_OPTS org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
 }
-# Without Java, which would take the processors from a ZooKeeper that starts on the same node. After a minute Java has its say.
+# Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
 await_zookeeper() {
-    local server said end=$((SECONDS + 60))
+    local server reply end=$((SECONDS + 60))
     while ((SECONDS < end)); do
         for server in ${ZK_URL//[,;]/ }; do
             # shellcheck disable=SC2016 # The inner shell expands $0.
-            said=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
-            [[ $said == *"not currently serving"* ]] || return 0
+            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+            [[ $reply == *"not currently serving"* ]] || return 0
         done
-        echo "waiting for ZooKeeper at $ZK_URL"
+        echo "Waiting for ZooKeeper at $ZK_URL"
         sleep 2
     done
 }
-# A bookie is who it was. With new volumes it is another one, whom nobody asks for what the former had.
-IFS=, read -ra folders <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
-cookie=${folders[-1]}/current/VERSION
+# A bookie keeps the ID in its cookie. With empty volumes it gets a new ID, so that clients do not expect the previous data from it.
+IFS=, read -ra directories <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
+cookie=${directories[-1]}/current/VERSION
 id=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie" 2>/dev/null) || true
-# DbLedgerStorage of 4.14 keeps its index among the ledgers, whatever it is told, and newer ones want as many folders for both.
+# In 4.14, DbLedgerStorage always keeps its index in the ledger directories. Later versions need one index directory per ledger directory.
 if [[ $BK_ledgerStorageClass == *.DbLedgerStorage ]] && ! grep -qs "^indexDirs: .*$BK_indexDirectories\"" "$cookie"; then
     BK_indexDirectories=$BK_ledgerDirectories
 fi
@@ -34,7 +34,7 @@ for name in ${!BK_@}; do
     option=${name#BK_}
     [[ $option != [a-z]* ]] || echo "$option=${!name}"
 done >"$BOOKIE_CONF"
-# ZooKeeper may still be on its way, and the first bookie of all makes what they share there.
+# ZooKeeper may still be starting. The first bookie of a new cluster creates the shared metadata.
 until await_zookeeper && "$bookkeeper" shell whatisinstanceid; do
     if [ -z "$id" ]; then
         path=
@@ -46,14 +46,14 @@ until await_zookeeper && "$bookkeeper" shell whatisinstanceid; do
     fi
     sleep 1
 done
-# A cookie of BookKeeper 4.14 does not say where the index is, and newer bookies then look for it among the ledgers.
+# A cookie of BookKeeper 4.14 does not list the index directory, so later versions would look for the index in the ledger directories.
 if [[ $id && $BK_indexDirectories != "$BK_ledgerDirectories" ]] && ! grep -q '^indexDirs:' "$cookie"; then
     text=$(cat "$cookie" && printf 'indexDirs: "1\\t%s"' "$BK_indexDirectories")
     zookeeper set "$cluster/ledgers/cookies/$id" "$text"
-    for folder in "${folders[@]}"; do
-        [ -f "$folder/current/VERSION" ] || continue
-        echo "$text" >"$folder/current/VERSION.new"
-        mv "$folder/current/VERSION.new" "$folder/current/VERSION"
+    for directory in "${directories[@]}"; do
+        [ -f "$directory/current/VERSION" ] || continue
+        echo "$text" >"$directory/current/VERSION.new"
+        mv "$directory/current/VERSION.new" "$directory/current/VERSION"
     done
 fi
 exec "$bookkeeper" bookie

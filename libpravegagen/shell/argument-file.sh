@@ -1,5 +1,5 @@
 # shellcheck shell=sh
 umask 077
 escaped() {
-    printf '%s' "$1" | awk 'NR > 1 { printf "\\n" } { gsub(/[\\"]/, "\\\\&"); printf "%s", $0 }'
+    printf '%s' "$1" | sed -e 's/[\\"]/\\&/g' -e '$!s/$/\\n/' | tr -d '\n'
 }

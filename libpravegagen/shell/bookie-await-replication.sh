@@ -7,9 +7,9 @@ while true; do
         exit 1
     fi
     if ! echo "$ledgers" | grep -i 'missing *replica'; then
-        echo "every ledger has all its copies"
+        echo "No ledger is under-replicated"
         exit 0
     fi
-    echo "these lack copies; waiting until auto-recovery has made them"
+    echo "These ledgers are under-replicated. Waiting for autorecovery to re-replicate them."
     sleep 30
 done

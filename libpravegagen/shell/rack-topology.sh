@@ -1,5 +1,7 @@
 #!/bin/sh
-# BookKeeper keeps a rack until its JVM ends, so a host that is not known must get none.
+# BookKeeper caches the rack of a host until the JVM exits, so the script fails for an unknown host instead of printing a default.
+set -f
+lookup() { if command -v getent >/dev/null; then getent hosts "$1"; else nslookup "$1"; fi; }
 rack() {
     for name in "$@"; do
         pod=${name%%.*}
@@ -10,9 +12,9 @@ __RACKS__) ;;
     return 1
 }
 for host in "$@"; do
-    # shellcheck disable=SC2046 # getent prints an address and its names, which are separate arguments.
-    if ! rack "$host" && ! rack $(getent hosts "$host"); then
-        echo "$host is no bookie" >&2
+    # shellcheck disable=SC2046 # The lookup prints an address and its names, which are separate arguments.
+    if ! rack "$host" && ! rack $(lookup "$host"); then
+        echo "$host is not a known bookie" >&2
         exit 1
     fi
 done

@@ -30,7 +30,7 @@ constexpr std::string_view kStop =
 #include "shell/stop-server.sh.inc"
     ;
 
-// Takes what has no key of its own from a line, and ends with a word about what is nowhere.
+// Reads each value that has no key of its own from a line of another key, and exits with a message if it is missing there too.
 std::string secrets_in_lines(const std::vector<SecretProperty>& properties) {
   std::string out;
   for (std::size_t i = 0; i < properties.size(); ++i) {
@@ -40,10 +40,10 @@ std::string secrets_in_lines(const std::vector<SecretProperty>& properties) {
     std::string value = "$(line \"$LINES_" + number + "\" " + quoted(property.line.name);
     if (property.line.field > 0) value += " | cut -d ';' -f " + std::to_string(property.line.field);
     out += "SECRET_" + number + "=${SECRET_" + number + ":-" + value + ")}\n";
-    out +=
-        "[ -n \"$SECRET_" + number + "\" ] || { echo " +
-        quoted("the Secret " + property.secret + " has no " + property.key + ", nor " + property.line.name + " in " + property.line.key) +
-        "; exit 1; }\n";
+    out += "[ -n \"$SECRET_" + number + "\" ] || { echo " +
+           quoted("Secret " + property.secret + " has neither the key " + property.key + " nor a line " + property.line.name +
+                  " in the key " + property.line.key) +
+           "; exit 1; }\n";
   }
   constexpr std::string_view kLineFunction =
 #include "shell/secret-line.sh.inc"

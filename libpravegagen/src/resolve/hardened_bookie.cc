@@ -70,12 +70,9 @@ bool steers_volumes(std::string_view option) {
   return std::find(kSteering.begin(), kSteering.end(), option) != kSteering.end();
 }
 
-// The HTTP server makes a folder for its cache where the server is started, in the image's own folder, which our user may not
-// write; without it the bookie ends at once (BookKeeper 4.14.1 with Vert.x 3.5.3).
-void add_cache_folder(TextList& options) {
-  constexpr std::string_view kOption = "-Dvertx.cacheDirBase=";
-  const bool given = std::any_of(options.begin(), options.end(), [&](const std::string& o) { return o.starts_with(kOption); });
-  if (!given) options.push_back(std::string(kOption) + "/tmp/vertx");
+void add_default_property(std::string_view assignment, TextList& options) {
+  const std::string_view name = assignment.substr(0, assignment.find('=') + 1);
+  if (std::ranges::none_of(options, [&](const std::string& given) { return given.starts_with(name); })) options.emplace_back(assignment);
 }
 
 BookkeeperJvmOptions single_options(const BookkeeperClusterSpec& spec) {
@@ -110,7 +107,10 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   const BookkeeperClusterSpec& spec = resource.spec;
   TextList extra = *jvm.extra_opts;
   if (extra.empty()) extra.emplace_back("-XX:+ExitOnOutOfMemoryError");
-  add_cache_folder(extra);
+  // By default, the HTTP server's cache and the log of `bookkeeper shell` are in the working directory, which the user cannot write. The
+  // bookie then exits, and the shell prints errors on every call.
+  add_default_property("-Dvertx.cacheDirBase=/tmp/vertx", extra);
+  if (is_apache_bookkeeper(spec)) add_default_property("-Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs", extra);
   keep_wanted_heap_dump(jvm, extra, workload);
   extra.insert(extra.end(), std::make_move_iterator(tls_options.begin()), std::make_move_iterator(tls_options.end()));
   data.merge({

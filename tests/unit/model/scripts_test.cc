@@ -50,7 +50,7 @@ TEST(Topology, places_bookies_by_address_and_by_name) {
 TEST(Topology, fails_for_whom_it_cannot_place) {
   for (const std::string host : {"10.0.0.8", "10.0.0.9", "10.0.0.10", "bk-bookie-b-0"}) {
     const Ran ran = racks_of(host);
-    EXPECT_EQ(ran.output, host + " is no bookie\n");
+    EXPECT_EQ(ran.output, host + " is not a known bookie\n");
     EXPECT_NE(ran.status, 0) << host;
   }
 }
