@@ -36,6 +36,8 @@ class Findings {
   [[nodiscard]] FieldPath path_to(const Value& value, std::string_view member = {}) const;
   // Where the user wrote that text under that key, for what has lost its place on the way.
   [[nodiscard]] FieldPath path_to_text(std::string_view key, std::string_view text) const;
+  // Whether the user wrote that text under that key.
+  [[nodiscard]] bool has_text(std::string_view key, std::string_view text) const;
   // The first member with this key, or the spec as a whole if there is none.
   [[nodiscard]] FieldPath path_to_key(std::string_view key) const;
   // The option that asks for a volume of this name, or at this path, in its text (resources/text_volumes.h); else the spec as a whole.

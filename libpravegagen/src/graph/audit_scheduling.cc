@@ -1,11 +1,16 @@
 // audit_scheduling: tolerations, affinities and spreading that the API server refuses, or that no node fits.
+#include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 
 #include "graph/audit_pod.h"
+#include "graph/images.h"
+#include "model/placement.h"
 #include "text/kubernetes_names.h"
+#include "text/trim.h"
 
 namespace pvg::detail {
 
@@ -15,6 +20,12 @@ constexpr std::string_view kRequiredTerms = "requiredDuringSchedulingIgnoredDuri
 constexpr std::string_view kPreferredTerms = "preferredDuringSchedulingIgnoredDuringExecution";
 constexpr std::array<NumberRange, 1> kWeights = {{{"weight", 1, 100}}};
 constexpr std::array<NumberRange, 2> kSpreads = {{{"maxSkew", 1}, {"minDomains", 1}}};
+
+// Each image is listed with an alternative for other architectures.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kAmd64Images = {
+    {{"pravega/bookkeeper", "an image that is built for these nodes, such as a recent apache/bookkeeper"},
+     {"pravega/pravega", "your own build of the image for these nodes"},
+     {"pravega/zookeeper", "the official image `zookeeper`, which is also built for arm64"}}};
 
 void audit_label_value(const Value& value, std::string_view text, Findings& findings) {
   if (const auto problem = label_value_problem(text)) {
@@ -190,9 +201,52 @@ void audit_spreading(const Value& constraints, Findings& findings) {
   }
 }
 
+bool is_architecture_label(std::string_view key) { return key == "kubernetes.io/arch" || key == "beta.kubernetes.io/arch"; }
+
+// The location of the rule that keeps the pod off all amd64 nodes, if there is one.
+std::optional<FieldPath> rule_against_amd64(const kube::PodSpec& pod, const Findings& findings) {
+  for (const Member& label : members(pod.node_selector)) {
+    if (is_architecture_label(label.key) && label.value.is_string() && label.value.string() != "amd64") {
+      return findings.path_to_text(label.key, label.value.string());
+    }
+  }
+  const Value* rule = nullptr;
+  for (const Value& term : items(at(pod.affinity, {"nodeAffinity", kRequiredTerms, "nodeSelectorTerms"}))) {
+    const Value::List& expressions = items(at(term, "matchExpressions"));
+    const auto found = std::ranges::find_if(expressions, [](const Value& one) {
+      return is_architecture_label(one.text_at("key")) && !placement::matches_expression(one, Value::map({{one.text_at("key"), "amd64"}}));
+    });
+    if (found == expressions.end()) return std::nullopt;
+    rule = &*found;
+  }
+  return rule == nullptr ? std::nullopt : std::optional(findings.path_to(*rule));
+}
+
+// The Pravega project publishes its images only for amd64. An image that the user places in another registry may be their own build, but
+// one that RenderConfig `images.registry` places there is a copy.
+void audit_architecture(const kube::PodSpec& pod, Findings& findings) {
+  const std::optional<FieldPath> rule = rule_against_amd64(pod, findings);
+  if (!rule) return;
+  for (const auto& container : pod.containers) {
+    const auto* ours = std::get_if<kube::Container>(&container);
+    const std::string repository =
+        parse_image(ours != nullptr ? ours->image : std::string(std::get<Value>(container).text_at("image"))).repository;
+    for (const auto& [image, alternative] : kAmd64Images) {
+      if (!("/" + repository).ends_with(concat({"/", image}))) continue;
+      const bool is_on_docker_hub = repository == image || repository == concat({"docker.io/", image});
+      if (!is_on_docker_hub && findings.has_text("repository", repository)) continue;
+      findings.warning(Code::unsupported_version, *rule,
+                       concat({"this rule excludes amd64 nodes, but the image ", image,
+                               " is built only for amd64, so its containers would fail with \"exec format error\""}),
+                       concat({"select amd64 nodes, or use ", alternative}));
+    }
+  }
+}
+
 }  // namespace
 
 void audit_scheduling(const kube::PodSpec& pod, Findings& findings) {
+  audit_architecture(pod, findings);
   for (const Value& toleration : items(pod.tolerations)) audit_toleration(toleration, findings);
   audit_spreading(pod.topology_spread_constraints, findings);
   if (is_ours(pod.affinity)) return;

@@ -65,6 +65,8 @@ FieldPath Findings::path_to_text(std::string_view key, std::string_view text) co
   return find_path(node_.origin->root, same, path) ? path : FieldPath{"metadata", "name"};
 }
 
+bool Findings::has_text(std::string_view key, std::string_view text) const { return path_to_text(key, text).text() != "metadata.name"; }
+
 FieldPath Findings::path_to_key(std::string_view key) const {
   FieldPath path;
   return find_path(node_.origin->root, [&](std::string_view k, const Value&) { return k == key; }, path) ? path : FieldPath{"spec"};
