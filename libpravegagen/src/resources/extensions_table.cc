@@ -91,7 +91,8 @@ const Table& table_of<S3Storage>() {
                                                     "`SECRET_KEY`. Required unless you set `role` or pass the credentials in `options`.",
                                              .format = Format::object_name}),
       field<&S3Storage::role>("role", {.doc = "ARN of an IAM role that the segment stores assume to access the bucket. To assume the role, "
-                                              "they need initial AWS credentials, for example from `credentialsSecret`."}),
+                                              "they need initial AWS credentials, from `credentialsSecret`, from IAM roles for service "
+                                              "accounts (IRSA), or from the node."}),
   };
   static constexpr Table kTable{"S3", kFields, "Long-term storage in Amazon S3 or an S3-compatible object store."};
   return kTable;

@@ -127,7 +127,7 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
     if (!is_set(storage.s3->credentials_secret) && !is_set(storage.s3->role) && !has_keys) {
       context.error(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3>(),
                     "S3 storage requires credentials, but none are set",
-                    "set s3.credentialsSecret to the name of a Secret, or set s3.role");
+                    "set s3.credentialsSecret to the name of a Secret; for keyless access such as IRSA, set s3.role instead");
     }
   }
   if (storage.gcp) {
