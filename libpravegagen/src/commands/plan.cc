@@ -18,6 +18,7 @@
 #include "plan/restart.h"
 #include "plan/rollout.h"
 #include "plan/scale_advice.h"
+#include "plan/server_jobs.h"
 #include "plan/stage_script.h"
 #include "plan/stage_text.h"
 #include "plan/stage_workflow.h"
@@ -183,6 +184,7 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
     out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, "IfNotPresent",
                    security::pod_context_without_volumes(run.platform), storage_outside(resource, objects), ensemble,
                    is_beside ? ensemble : workloads[resource.document]});
+    out.back().job_metadata = run.platform.job_metadata;
     if (run.links.pravega[i].bookkeeper != nullptr) out.back().ledgers = ledger_path_option(pravega_of(resource)).value.value_or("");
   }
   return out;
@@ -218,6 +220,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
   reports.report_unused(diagnostics);
+  add_job_metadata(now.platform.job_metadata, stages);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
   const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
   if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);

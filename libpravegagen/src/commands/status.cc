@@ -204,7 +204,7 @@ std::vector<Value> stream_check_jobs(const Run& run) {
     std::string credentials;
     if (authentication.enabled.value_or(false)) credentials = authentication.segment_store_token_secret.value_or(resource.name + "-client");
     jobs.push_back(stream_check_job({resource.name, with_role(Role::workload), with_role(Role::service),
-                                     hardened::controller_has_tls(resource.spec), std::move(credentials)}));
+                                     hardened::controller_has_tls(resource.spec), std::move(credentials), run.platform.job_metadata}));
   }
   return jobs;
 }

@@ -2,27 +2,21 @@
 
 #include <utility>
 
-#include "compare/object_shapes.h"
+#include "text/trim.h"
 
 namespace pvg {
 
-ComparedObject own_job(const std::string& namespace_, std::string name, std::string_view component, std::string_view instance, Value pod,
-                       Value spec) {
-  const Value labels = Value::map({{"app.kubernetes.io/component", component},
-                                   {"app.kubernetes.io/instance", instance},
+ComparedObject own_job(const ComparedObject& workload, OwnJob job) {
+  constexpr std::size_t kLongestName = 63;  // The name becomes a label value of the pods.
+  std::string name = concat({job.instance.substr(0, kLongestName - job.suffix.size()), job.suffix});
+  const Value labels = Value::map({{"app.kubernetes.io/component", job.component},
+                                   {"app.kubernetes.io/instance", job.instance},
                                    {"app.kubernetes.io/managed-by", "pravegagen"}});
   Value metadata = Value::map({{"labels", labels}, {"name", name}});
-  if (!namespace_.empty()) metadata.set("namespace", namespace_);
-  spec.set("template", Value::map({{"metadata", Value::map({{"labels", labels}})}, {"spec", std::move(pod)}}));
-  Value tree = Value::map({{"apiVersion", "batch/v1"}, {"kind", "Job"}, {"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
-  return {"batch/v1", "Job", namespace_, std::move(name), nullptr, std::move(tree)};
-}
-
-void place_like(const ComparedObject& workload, Value& pod) {
-  const Value& model = at(workload.tree, {"spec", "template", "spec"});
-  for (const std::string_view field : {"imagePullSecrets", "nodeSelector", "tolerations"}) {
-    if (const Value* value = model.find(field)) pod.set(field, *value);
-  }
+  if (!workload.namespace_.empty()) metadata.set("namespace", workload.namespace_);
+  job.spec.set("template", job_pod(at(workload.tree, {"spec", "template"}), job.role, job.container, labels));
+  Value tree = Value::map({{"apiVersion", "batch/v1"}, {"kind", "Job"}, {"metadata", std::move(metadata)}, {"spec", std::move(job.spec)}});
+  return {"batch/v1", "Job", workload.namespace_, std::move(name), nullptr, std::move(tree)};
 }
 
 }  // namespace pvg

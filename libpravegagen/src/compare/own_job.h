@@ -5,15 +5,21 @@
 #include <string_view>
 
 #include "compare/object_difference.h"
+#include "model/job_pod.h"
 #include "value/value.h"
 
 namespace pvg {
 
-// No label of its pods is one that a set, a budget or a Service selects. `spec`: what the Job has beside its pods.
-[[nodiscard]] ComparedObject own_job(const std::string& namespace_, std::string name, std::string_view component, std::string_view instance,
-                                     Value pod, Value spec);
+struct OwnJob {
+  std::string_view instance;  // The name of the Job is this text, shortened if necessary, followed by the suffix.
+  std::string_view suffix;
+  std::string_view component;
+  JobRole role;
+  Value container;
+  Value spec;  // The members of the JobSpec, except the template.
+};
 
-// Gives a pod what those of a workload need to get a node and their image.
-void place_like(const ComparedObject& workload, Value& pod);
+// The Job runs in the namespace of the workload, and its pod is derived from the workload's pods.
+[[nodiscard]] ComparedObject own_job(const ComparedObject& workload, OwnJob job);
 
 }  // namespace pvg

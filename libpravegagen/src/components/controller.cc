@@ -10,7 +10,7 @@ constexpr std::string_view kGrpcPortName = "grpc";
 
 // pravega-operator controllers/pravega_controller.go makeControllerPodSpec: one init container a plugin, and the volume they
 // fill mounted in the controller.
-void add_plugins(const PluginsModel& plugins, kube::PodSpec& pod, kube::Container& controller) {
+void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& controller) {
   Value settings;
   if (!plugins.size_limit.empty()) settings.set("sizeLimit", plugins.size_limit);
   pod.volumes.emplace_back(kube::Volume{plugins.volume, kube::EmptyDirSource{std::move(settings)}});
@@ -19,14 +19,10 @@ void add_plugins(const PluginsModel& plugins, kube::PodSpec& pod, kube::Containe
     controller.volume_mounts.emplace_back(build::mount(plugins.volume, plugins.also_mounted_at));
   }
   for (const PluginCopy& copy : plugins.copies) {
-    kube::Container container;
-    container.name = copy.container;
+    kube::Container container = build::plain_container(copy.container, workload, copy.command, plugins.resources);
     container.image = copy.image;
     container.image_pull_policy = plugins.pull_policy;
-    container.command = copy.command;
     container.args = copy.args;
-    container.resources = plugins.resources;
-    container.security_context = plugins.security_context;
     container.volume_mounts.emplace_back(build::mount(plugins.volume, copy.mount_path));
     pod.init_containers.emplace_back(std::move(container));
   }
@@ -44,7 +40,7 @@ kube::PodTemplate controller_pod(const ControllerModel& model) {
   build::add_secret_properties(model.workload, pod.spec, container);
   build::mount_scratch(model.workload, pod.spec, container);
   for (const TextVolume& volume : model.text_volumes) pod.spec.volumes.emplace_back(build::volume(volume));
-  if (model.plugins) add_plugins(*model.plugins, pod.spec, container);
+  if (model.plugins) add_plugins(*model.plugins, model.workload, pod.spec, container);
   build::mount_secrets(model.secrets, pod.spec, container);
   if (!model.influx_db_mount_path.empty()) {
     container.env.emplace_back(build::text_env("INFLUX_DB_SECRET_MOUNT_PATH", model.influx_db_mount_path));
@@ -66,7 +62,7 @@ kube::Deployment deployment(const ControllerModel& model) {
   out.max_unavailable = model.max_unavailable;
   out.selector = workload.labels.selector;
   out.pod = controller_pod(model);
-  build::merge_user_template(workload, out.pod);
+  build::finish_pod(workload, out.pod);
   return out;
 }
 

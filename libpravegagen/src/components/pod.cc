@@ -1,9 +1,13 @@
 #include "components/pod.h"
 
+#include <algorithm>
+
 #include "kubernetes/encode.h"
 #include "model/labels.h"
 #include "model/placement.h"
+#include "model/security.h"
 #include "schema/strategic_merge.h"
+#include "text/trim.h"
 
 namespace pvg::build {
 
@@ -28,18 +32,23 @@ kube::VolumeMount mount(std::string_view volume, std::string_view path, std::str
   return {std::string(volume), std::string(path), std::string(sub_path), false};
 }
 
-kube::Container container(std::string_view name, const WorkloadModel& workload) {
+kube::Container plain_container(std::string_view name, const WorkloadModel& workload, kube::Command command, const Value& resources) {
   kube::Container out;
   out.name = name;
   out.image = workload.image.reference;
   out.image_pull_policy = workload.image.pull_policy;
-  out.command = workload.command;
-  out.resources = workload.pass_through.resources;
+  out.command = std::move(command);
+  out.resources = resources;
+  out.security_context = workload.pass_through.container_security_context;
+  return out;
+}
+
+kube::Container container(std::string_view name, const WorkloadModel& workload) {
+  kube::Container out = plain_container(name, workload, workload.command, workload.pass_through.resources);
   out.pre_stop = workload.pre_stop;
   out.startup_probe = workload.startup;
   out.readiness_probe = workload.readiness;
   out.liveness_probe = workload.liveness;
-  out.security_context = workload.pass_through.container_security_context;
   out.volume_mounts.reserve(kUsualVolumes);
   for (const EnvModel& env : workload.env) out.env.emplace_back(text_env(env.name, env.value));
   return out;
@@ -58,19 +67,13 @@ void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Cont
 void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& container) {
   if (!workload.secret_properties) return;
   const SecretPropertiesModel& model = *workload.secret_properties;
-  kube::Container writer;
-  writer.name = model.container;
-  writer.image = workload.image.reference;
-  writer.image_pull_policy = workload.image.pull_policy;
-  writer.command = kube::shell(model.script);
+  kube::Container writer = plain_container(model.container, workload, kube::shell(model.script), model.resources);
   for (std::size_t i = 0; i < model.properties.size(); ++i) {
     const SecretProperty& property = model.properties[i];
     const bool has_lines = !property.line.key.empty();
     writer.env.emplace_back(secret_env("SECRET_" + std::to_string(i), property.secret, property.key, has_lines));
     if (has_lines) writer.env.emplace_back(secret_env("LINES_" + std::to_string(i), property.secret, property.line.key, true));
   }
-  writer.resources = model.resources;
-  writer.security_context = workload.pass_through.container_security_context;
   writer.volume_mounts.emplace_back(mount(model.volume, model.mount_path));
   pod.init_containers.insert(pod.init_containers.begin(), std::move(writer));
   pod.volumes.emplace_back(kube::Volume{model.volume, kube::EmptyDirSource{Value::map({{"medium", "Memory"}, {"sizeLimit", "1Mi"}})}});
@@ -79,23 +82,6 @@ void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, ku
   container.volume_mounts.emplace_back(std::move(mounted));
   container.env.emplace_back(text_env("JDK_JAVA_OPTIONS", "@" + model.file));
 }
-
-namespace {
-
-kube::Container preparation(const PreparationModel& model, const WorkloadModel& workload) {
-  kube::Container out;
-  out.name = model.container;
-  out.image = workload.image.reference;
-  out.image_pull_policy = workload.image.pull_policy;
-  out.command = model.command;
-  out.args = model.args;
-  out.resources = model.resources;
-  out.security_context = workload.pass_through.container_security_context;
-  out.volume_mounts.emplace_back(mount(model.volume, model.mount_path));
-  return out;
-}
-
-}  // namespace
 
 Value container_ports(std::initializer_list<std::pair<std::string_view, std::int32_t>> ports) {
   Value::List list;
@@ -194,7 +180,10 @@ kube::PodTemplate pod(const WorkloadModel& workload) {
   out.metadata.annotations = workload.pod_annotations;
   out.spec.volumes.reserve(kUsualVolumes);
   for (const PreparationModel& model : workload.preparations) {
-    out.spec.init_containers.emplace_back(preparation(model, workload));
+    kube::Container preparation = plain_container(model.container, workload, model.command, model.resources);
+    preparation.args = model.args;
+    preparation.volume_mounts.emplace_back(mount(model.volume, model.mount_path));
+    out.spec.init_containers.emplace_back(std::move(preparation));
   }
   append_user(out.spec.init_containers, user.init_containers);
   out.spec.automount_service_account_token = workload.automount_token;
@@ -211,46 +200,65 @@ kube::PodTemplate pod(const WorkloadModel& workload) {
   return out;
 }
 
-void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod) {
-  if (!workload.pod_patch.is_null()) pod.merged = strategic_merge(kube::pod_template_value(pod), workload.pod_patch, "PodTemplateSpec");
-  if (workload.zone.empty()) return;
-  // The zone is added last, because a patch replaces the list of node selector terms entirely.
-  using placement::object_at;
-  placement::require_zone(workload.zone, pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity"));
+namespace {
+
+constexpr std::string_view kDisposableVolumesAnnotation = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+
+// The server and, with the RenderConfig setting, the user's containers get a writable /tmp. The generated init containers do not write
+// there, and the volume would hide files that a plugin image keeps in /tmp.
+std::vector<std::string_view> containers_with_tmp(const WorkloadModel& workload, const kube::PodSpec& generated, const Value& merged) {
+  const auto generated_names = [](const std::vector<kube::OrUser<kube::Container>>& list) {
+    std::vector<std::string_view> out;
+    for (const auto& one : list) {
+      if (const auto* container = std::get_if<kube::Container>(&one)) out.emplace_back(container->name);
+    }
+    return out;
+  };
+  std::vector<std::string_view> out = generated_names(generated.containers);
+  if (!workload.read_only_root) return out;
+  const std::vector<std::string_view> preparations = generated_names(generated.init_containers);
+  for (const char* list : {"initContainers", "containers"}) {
+    for (const Value& container : items(at(merged, list))) {
+      if (std::ranges::count(preparations, container.text_at("name")) == 0) out.push_back(container.text_at("name"));
+    }
+  }
+  return out;
 }
 
-void inherit_pod_settings(const WorkloadModel& workload, kube::PodTemplate& job) {
-  const PodPassThrough& user = workload.pass_through;
-  Value spec = Value::map({{"affinity", user.affinity},
-                           {"nodeSelector", user.node_selector},
-                           {"securityContext", user.pod_security_context},
-                           {"tolerations", user.tolerations}});
-  const Value& patch = at(workload.pod_patch, "spec");
-  if (patch.is_map()) spec = strategic_merge(std::move(spec), patch, "PodSpec");
-  if (const Value& nodes = at(spec, {"affinity", "nodeAffinity"}); !nodes.empty())
-    job.spec.affinity = Value::map({{"nodeAffinity", nodes}});
-  job.spec.node_selector = at(spec, "nodeSelector");
-  job.spec.tolerations = at(spec, "tolerations");
-  job.spec.security_context = at(spec, "securityContext");
-  // A Job mounts no volumes and runs no server.
-  for (const char* member : {"fsGroup", "fsGroupChangePolicy", "sysctls"}) {
-    if (job.spec.security_context.find(member) != nullptr) job.spec.security_context.erase(member);
-  }
-  const auto inherit = [&](const TextMap& own, std::string_view member, TextMap& to) {
-    for (const auto& [key, text] : own) {
-      if (labels::is_mesh_key(key)) to.set(key, text);
+// Returns the disposable volumes of the final pod. The user's template may have replaced or removed some of them.
+std::vector<std::string> finish_pod_spec(const WorkloadModel& workload, const kube::PodSpec& generated, Value& spec) {
+  if (workload.read_only_root) security::make_root_read_only(spec);
+  const Value before = spec;  // The container names refer to this copy while the pod changes.
+  const std::string tmp = security::mount_tmp(containers_with_tmp(workload, generated, before), spec);
+  std::vector<std::string> disposable;
+  for (const Value& volume : items(at(spec, "volumes"))) {
+    const std::string_view name = volume.text_at("name");
+    if (volume.find("emptyDir") != nullptr && (name == tmp || std::ranges::count(workload.disposable_volumes, name) > 0)) {
+      disposable.emplace_back(name);
     }
-    for (const Member& text : members(at(workload.pod_patch, {"metadata", member}))) {
-      if (text.value.is_string() && labels::is_mesh_key(text.key)) to.set(text.key, text.value.string());
-    }
-  };
-  inherit(workload.labels.pod, "labels", job.metadata.labels);
-  inherit(workload.pod_annotations, "annotations", job.metadata.annotations);
-  // The inherited user can be root only inside the servers' user namespace.
-  if (const Value* host_users = spec.find("hostUsers")) {
-    job.merged = kube::pod_template_value(job);
-    job.merged.find("spec")->set("hostUsers", *host_users);
   }
+  return disposable;
+}
+
+}  // namespace
+
+void finish_pod(const WorkloadModel& workload, kube::PodTemplate& pod) {
+  using placement::object_at;
+  if (workload.pod_patch.is_null() && !workload.read_only_root) {
+    if (!workload.disposable_volumes.empty()) {
+      pod.metadata.annotations.emplace(kDisposableVolumesAnnotation, join(workload.disposable_volumes, ","));
+    }
+  } else {
+    pod.merged = kube::pod_template_value(pod);
+    if (!workload.pod_patch.is_null()) pod.merged = strategic_merge(std::move(pod.merged), workload.pod_patch, "PodTemplateSpec");
+    const std::vector<std::string> disposable = finish_pod_spec(workload, pod.spec, object_at(pod.merged, "spec"));
+    if (!disposable.empty() && at(pod.merged, {"metadata", "annotations", kDisposableVolumesAnnotation}).is_null()) {
+      object_at(object_at(pod.merged, "metadata"), "annotations").set(kDisposableVolumesAnnotation, join(disposable, ","));
+    }
+  }
+  if (workload.zone.empty()) return;
+  // The zone is added last, because a patch replaces the list of node selector terms entirely.
+  placement::require_zone(workload.zone, pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity"));
 }
 
 kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {
@@ -266,7 +274,7 @@ kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view s
   out.claims_when_scaled = workload.claims_when_scaled;
   out.selector = workload.labels.selector;
   out.pod = std::move(pod);
-  merge_user_template(workload, out.pod);
+  finish_pod(workload, out.pod);
   return out;
 }
 

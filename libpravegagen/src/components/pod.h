@@ -18,6 +18,10 @@ namespace pvg::build {
 [[nodiscard]] kube::ObjectMeta metadata(std::string_view name, const WorkloadModel& workload, const TextMap& labels = {},
                                         const TextMap& annotations = {});
 
+// A container with the workload's image and security context. Every generated container starts from this one.
+[[nodiscard]] kube::Container plain_container(std::string_view name, const WorkloadModel& workload, kube::Command command,
+                                              const Value& resources);
+
 // The workload's own container, without command, ports and environment, which differ.
 [[nodiscard]] kube::Container container(std::string_view name, const WorkloadModel& workload);
 
@@ -57,11 +61,12 @@ void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Cont
 // The pod of a workload: labels, annotations, placement, account, init containers of ours and of the user's.
 [[nodiscard]] kube::PodTemplate pod(const WorkloadModel& workload);
 
-// Merges the user's partial template over the generated one, then restricts the result to the workload's zone.
-void merge_user_template(const WorkloadModel& workload, kube::PodTemplate& pod);
+// Merges the user's partial template over the generated one. Then applies the settings that concern the final pod: the read-only root, the
+// annotation for Cluster Autoscaler, and the zone.
+void finish_pod(const WorkloadModel& workload, kube::PodTemplate& pod);
 
-// Gives a Job's pod the service mesh settings, the node selection and the user of the workload's pods.
-void inherit_pod_settings(const WorkloadModel& workload, kube::PodTemplate& job);
+// The Job that stores the ensemble size. `server` is the finished pod template of the ZooKeeper servers.
+[[nodiscard]] kube::Object size_job(const ZookeeperModel& model, const kube::PodTemplate& server);
 
 // The set around a pod; claim templates are added by the caller.
 [[nodiscard]] kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod);

@@ -1,9 +1,6 @@
 #include "components/components.h"
 #include "components/pod.h"
-#include "kubernetes/encode.h"
-#include "model/checksum.h"
 #include "resources/object_names.h"
-#include "value/yaml_writer.h"
 
 namespace pvg {
 
@@ -69,45 +66,6 @@ kube::Service service(const ZookeeperServiceModel& model, const WorkloadModel& w
   return out;
 }
 
-// In a pod of its own labels: no Service or budget may find it.
-kube::PodTemplate size_pod(const ZookeeperSizeJobModel& job, const WorkloadModel& workload) {
-  kube::Container container;
-  container.name = "size";
-  container.image = workload.image.reference;
-  container.image_pull_policy = workload.image.pull_policy;
-  container.command = {"bash", "-c", job.script};
-  container.resources = job.resources;
-  container.security_context = workload.pass_through.container_security_context;
-  kube::PodTemplate pod;
-  pod.metadata.labels = job.labels;
-  pod.spec.containers.emplace_back(std::move(container));
-  pod.spec.restart_policy = "OnFailure";
-  pod.spec.service_account_name = workload.service_account;
-  pod.spec.automount_service_account_token = false;
-  pod.spec.enable_service_links = false;
-  pod.spec.image_pull_secrets = workload.image_pull_secrets;
-  build::inherit_pod_settings(workload, pod);
-  return pod;
-}
-
-// Its name carries the size and a hash of the pod, because the API server takes no other template for a name.
-kube::Object size_job(const ZookeeperModel& model) {
-  const ZookeeperSizeJobModel& job = *model.size_job;
-  kube::Object object{kube::Job()};
-  kube::Job& out = std::get<kube::Job>(object);
-  out.pod = size_pod(job, model.workload);
-  out.backoff_limit = job.backoff_limit;
-  out.ttl_seconds_after_finished = job.ttl_seconds_after_finished;
-  constexpr std::size_t kUsualBytes = 4096;
-  std::string text;
-  text.reserve(kUsualBytes);
-  YamlWriter writer(text);
-  kube::encode(writer, object);
-  out.metadata =
-      build::metadata(names::zookeeper_size_job(model.cluster, model.workload.replicas, checksum(text)), model.workload, job.labels);
-  return object;
-}
-
 }  // namespace
 
 void add_zookeeper(const ZookeeperModel& model, Graph& graph) {
@@ -123,8 +81,9 @@ void add_zookeeper(const ZookeeperModel& model, Graph& graph) {
   }
   add(Role::admin_service, service(model.admin_server, model.workload));
   add(Role::disruption_budget, build::disruption_budget(model.workload));
-  if (model.size_job) add(Role::size_job, size_job(model));
-  add(Role::workload, stateful_set(model));
+  kube::StatefulSet set = stateful_set(model);
+  if (model.size_job) add(Role::size_job, build::size_job(model, set.pod));
+  add(Role::workload, std::move(set));
 }
 
 }  // namespace pvg

@@ -182,7 +182,9 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
     audit_template(deployment->pod, meta, deployment->selector, {}, findings);
     detail::audit_lasting_pod(at(deployment->pod.merged, "spec"), findings);
   }
-  if (const auto* job = std::get_if<kube::Job>(&node.object)) audit_template(job->pod, meta, {}, {}, findings);
+  // Without an overlay, a Job has only settings of its StatefulSet, which has its own findings.
+  const auto* job = std::get_if<kube::Job>(&node.object);
+  if (job != nullptr && !node.overlaid.is_null()) audit_template(job->pod, meta, {}, {}, findings);
 }
 
 // The length of the name, which tells most apart; name, kind, namespace.

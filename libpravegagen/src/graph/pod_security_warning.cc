@@ -17,7 +17,8 @@ const kube::PodTemplate* template_of_node(const Node& node) {
   if (const auto* set = std::get_if<kube::StatefulSet>(&node.object)) return &set->pod;
   if (const auto* deployment = std::get_if<kube::Deployment>(&node.object)) return &deployment->pod;
   const auto* job = std::get_if<kube::Job>(&node.object);
-  return job == nullptr ? nullptr : &job->pod;
+  // Without an overlay, a Job has only settings of its StatefulSet.
+  return job == nullptr || node.overlaid.is_null() ? nullptr : &job->pod;
 }
 
 // Generated pods meet every level, so only the parts that the user supplied can violate one.
@@ -99,8 +100,9 @@ void check_pod_security(const Graph& graph, const RunConfig& config, const Platf
   for (const Node& node : graph.nodes) {
     const kube::PodTemplate* pod = template_of_node(node);
     if (pod == nullptr || !has_user_parts(*pod)) continue;
-    // The StatefulSets of the other zones, and a Job that inherits the settings, would repeat the warnings.
-    if (reported != nullptr && reported->origin == node.origin && reported->component == node.component) continue;
+    // The StatefulSets of the other zones would repeat the warnings.
+    if (reported != nullptr && reported->origin == node.origin && reported->component == node.component && reported->role == node.role)
+      continue;
     detail::Findings findings(node, Mode::hardened, diagnostics);
     if (is_level_waived(config, findings.object_text())) continue;
     std::vector<SecurityViolation> violations = security_violations(at(tree_of(node), {"spec", "template"}), platform.kubernetes.minor);

@@ -23,8 +23,11 @@ constexpr DeltaRow kRows[] = {
     {"D03", "*", "metadata/namespace", "omits metadata.namespace if no namespace is set",
      "you can then choose the namespace when you apply the manifests", kApi, "0.1"},
     {"D04", "StatefulSet|Deployment", "spec/template/metadata/annotations|metadata/annotations",
-     "annotates pods with a checksum of their configuration instead of the version",
-     "a changed option must restart the pods that use it, and a changed replica count must restart none", kTried, "0.1"},
+     "annotates pods with a checksum of their configuration instead of the version, and with the scratch volumes that Cluster Autoscaler "
+     "may discard",
+     "a changed option must restart the pods that use it, a changed replica count must restart none, and scratch volumes must not prevent "
+     "the removal of a node",
+     kTried, "0.1"},
     {"D05", "StatefulSet|Deployment", "spec/template/spec/enableServiceLinks",
      "disables the environment variables that Kubernetes injects for Services",
      "a Service named bookie would set BOOKIE_PORT, which the BookKeeper image reads as a setting", kImages, "0.1"},
@@ -146,7 +149,7 @@ constexpr DeltaRow kRows[] = {
      "omits the publicly known token signing key, uses addresses that resolve in any cluster domain, and sets the log level in the logging "
      "configuration instead of an environment variable",
      "a published signing key lets anyone forge tokens", kReports, "0.1"},
-    {"D35", "ConfigMap", "data/pre-stop.sh|data/env.sh|data/ready.sh|data/zookeeperStart.sh|data/logback.xml",
+    {"D35", "ConfigMap", "data/pre-stop.sh|data/env.sh|data/ready.sh|data/zookeeperStart.sh|data/logback.xml|data/logback-quiet.xml",
      "uses its own ZooKeeper stop script, which knows the ensemble size, and detects the members' DNS domain at run time; with the "
      "official ZooKeeper image, it also provides the start script and the probes",
      "the stop script of the operator's image does not stop the server if a znode is missing; kubectl, Kustomize and Helm can move objects "

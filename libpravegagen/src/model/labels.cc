@@ -48,11 +48,6 @@ TextMap operator_zookeeper_claim(std::string_view cluster, const TextMap& user, 
   return over(user, {{"app", std::string(cluster)}, {"uid", std::string(uid)}});
 }
 
-bool is_mesh_key(std::string_view key) {
-  const std::string_view domain = key.substr(0, key.find('/'));
-  return domain.ends_with("istio.io") || domain.ends_with("linkerd.io") || domain.ends_with("kuma.io") || domain == "consul.hashicorp.com";
-}
-
 TextMap one_pod(std::string_view pod_name) { return {{"statefulset.kubernetes.io/pod-name", std::string(pod_name)}}; }
 
 }  // namespace pvg::labels

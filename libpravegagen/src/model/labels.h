@@ -22,8 +22,4 @@ namespace pvg::labels {
 // The one pod of a StatefulSet.
 [[nodiscard]] TextMap one_pod(std::string_view pod_name);
 
-// Whether a pod label or annotation configures a service mesh. A Job needs these from its component: it never completes beside an injected
-// sidecar that the component has disabled, and it cannot reach servers that require the mesh without one.
-[[nodiscard]] bool is_mesh_key(std::string_view key);
-
 }  // namespace pvg::labels

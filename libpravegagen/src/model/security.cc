@@ -1,5 +1,10 @@
 #include "model/security.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "model/placement.h"
+
 namespace pvg::security {
 
 namespace {
@@ -10,6 +15,26 @@ const Value& runtime_default() {
 }
 
 bool is_privileged(const Platform& platform) { return platform.pod_security == PodSecurity::privileged; }
+
+std::vector<Value*> all_containers(Value& pod) {
+  std::vector<Value*> out;
+  for (const char* list : {"initContainers", "containers"}) {
+    if (!at(pod, list).is_list()) continue;
+    for (Value& container : pod.find(list)->items()) {
+      if (container.is_map()) out.push_back(&container);
+    }
+  }
+  return out;
+}
+
+void append_item(Value& object, std::string_view list, Value item) {
+  if (!at(object, list).is_list()) object.set(list, Value(Value::List()));
+  object.find(list)->push_back(std::move(item));
+}
+
+bool has_item_with(const Value& list, std::string_view key, std::string_view text) {
+  return std::ranges::any_of(items(list), [&](const Value& item) { return item.text_at(key) == text; });
+}
 
 }  // namespace
 
@@ -43,6 +68,35 @@ Value container_context(const Platform& platform) {
   static const Value kRestricted =
       Value::map({{"allowPrivilegeEscalation", false}, {"capabilities", Value::map({{"drop", Value::list({"ALL"})}})}});
   return is_privileged(platform) ? Value() : kRestricted;
+}
+
+void make_root_read_only(Value& pod) {
+  for (Value* container : all_containers(pod)) {
+    Value& context = placement::object_at(*container, "securityContext");
+    if (at(context, "readOnlyRootFilesystem").is_null()) context.set("readOnlyRootFilesystem", true);
+  }
+}
+
+std::string mount_tmp(const std::vector<std::string_view>& containers, Value& pod) {
+  std::string volume = "tmp";
+  while (has_item_with(at(pod, "volumes"), "name", volume)) volume.insert(0, "own-");
+  bool is_needed = false;
+  for (Value* container : all_containers(pod)) {
+    const std::string name(container->text_at("name"));
+    const Value& mounts = at(*container, "volumeMounts");
+    if (at(*container, {"securityContext", "readOnlyRootFilesystem"}) != Value(true) || std::ranges::count(containers, name) == 0 ||
+        has_item_with(mounts, "mountPath", "/tmp") || has_item_with(mounts, "mountPath", "/tmp/")) {
+      continue;
+    }
+    // Two JVMs with the same PID must not share /tmp, because they would map the same hsperfdata file.
+    Value mount = Value::map({{"mountPath", "/tmp"}, {"name", volume}});
+    if (name != containers.front()) mount.set("subPath", name);
+    append_item(*container, "volumeMounts", std::move(mount));
+    is_needed = true;
+  }
+  if (!is_needed) return {};
+  append_item(pod, "volumes", Value::map({{"emptyDir", Value(Value::Map())}, {"name", volume}}));
+  return volume;
 }
 
 }  // namespace pvg::security

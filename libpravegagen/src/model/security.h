@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "model/platform.h"
 #include "value/value.h"
@@ -20,5 +23,12 @@ inline constexpr std::int64_t kUser = 1000;
 
 // Of a container: no privileges to gain, no capabilities.
 [[nodiscard]] Value container_context(const Platform& platform);
+
+// Sets readOnlyRootFilesystem in each container of a pod spec that does not set it itself.
+void make_root_read_only(Value& pod);
+
+// Mounts an emptyDir at /tmp in each of the named containers that has a read-only root and no volume there. The containers after the
+// first get subdirectories of it. Returns the name of the volume, or an empty string if no container needs it.
+std::string mount_tmp(const std::vector<std::string_view>& containers, Value& pod);
 
 }  // namespace pvg::security

@@ -7,8 +7,6 @@
 #include "compare/own_job.h"
 #include "compare/workload_change.h"
 #include "graph/images.h"
-#include "model/labels.h"
-#include "model/placement.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "model/zookeeper_ports.h"
@@ -56,64 +54,26 @@ struct ScriptJob {
   bool expires = true;  // A Job that does not expire records progress until the plan deletes it.
 };
 
-void remove_claim_mounts(Value& container, const std::vector<std::string>& claims) {
-  Value* mounts = container.find("volumeMounts");
-  if (mounts == nullptr || !mounts->is_list()) return;
-  erase_if(mounts->items(), [&](const Value& mount) { return std::count(claims.begin(), claims.end(), mount.text_at("name")) > 0; });
-}
-
-// A Job needs the node pool and the architecture of the server. It must not need the server's zone, which may be unavailable.
-void keep_required_nodes(Value& pod) {
-  constexpr std::string_view kRequired = "requiredDuringSchedulingIgnoredDuringExecution";
-  Value required = at(pod, {"affinity", "nodeAffinity", kRequired});
-  pod.erase("affinity");
-  if (items(at(required, "nodeSelectorTerms")).empty()) return;
-  for (Value& term : required.find("nodeSelectorTerms")->items()) {
-    if (items(at(term, "matchExpressions")).empty()) continue;
-    Value::List& expressions = term.find("matchExpressions")->items();
-    erase_if(expressions, [](const Value& one) { return one.text_at("key") == placement::kZoneLabel && one.text_at("operator") == "In"; });
-    if (expressions.empty()) return;  // This alternative now allows every node.
-  }
-  pod.set("affinity", Value::map({{"nodeAffinity", Value::map({{kRequired, std::move(required)}})}}));
-}
-
-void copy_mesh_settings(const ComparedObject& set, ComparedObject& job) {
-  Value& metadata = *member_at(job.tree, "spec.template.metadata");
-  for (const std::string_view field : {"labels", "annotations"}) {
-    for (const Member& entry : members(at(set.tree, {"spec", "template", "metadata", field}))) {
-      if (!labels::is_mesh_key(entry.key)) continue;
-      if (metadata.find(field) == nullptr) metadata.set(field, Value(Value::Map()));
-      metadata.find(field)->set(entry.key, entry.value);
+void remove_claim_mounts(const std::vector<std::string>& claims, Value& pod) {
+  for (const char* list : {"initContainers", "containers"}) {
+    if (!at(pod, list).is_list()) continue;
+    for (Value& container : pod.find(list)->items()) {
+      if (!at(container, "volumeMounts").is_list()) continue;
+      erase_if(container.find("volumeMounts")->items(),
+               [&](const Value& mount) { return std::ranges::count(claims, mount.text_at("name")) > 0; });
     }
   }
 }
 
-// The name is "SET-PURPOSE", with the infix before the purpose. It must fit into a label of the Job's pods.
+// The name is "SET-PURPOSE", with the infix before the purpose.
 ComparedObject script_job(const ComparedObject& set, const std::string& infix, ScriptJob job) {
-  constexpr std::size_t kLongestName = 63;
   constexpr std::int32_t kSecondsToKeep = 300;
-  const std::vector<std::string> claims = claim_templates(set);
-  Value container = *server_container(set);
-  for (const char* field : {"ports", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe", "args"}) container.erase(field);
-  container.set("name", job.purpose);
-  container.set("command", Value::list({"bash", "-c", std::move(job.script)}));
-  remove_claim_mounts(container, claims);
-
-  Value pod = at(set.tree, {"spec", "template", "spec"});
-  for (const char* field : {"topologySpreadConstraints", "terminationGracePeriodSeconds"}) pod.erase(field);
-  keep_required_nodes(pod);
-  pod.set("restartPolicy", "Never");
-  pod.set("containers", Value::list({std::move(container)}));
-  if (Value* init = pod.find("initContainers"); init != nullptr && init->is_list()) {
-    for (Value& one : init->items()) remove_claim_mounts(one, claims);
-  }
-
+  Value container = Value::map({{"command", Value::list({"bash", "-c", std::move(job.script)})}, {"name", job.purpose}});
   Value spec = Value::map({{"backoffLimit", std::int32_t{job.retries ? 3 : 0}}});
   if (job.expires) spec.set("ttlSecondsAfterFinished", kSecondsToKeep);
-  const std::string suffix = infix + "-" + job.purpose;
-  ComparedObject out = own_job(set.namespace_, set.name.substr(0, kLongestName - suffix.size()) + suffix, job.component, set.name,
-                               std::move(pod), std::move(spec));
-  copy_mesh_settings(set, out);
+  ComparedObject out =
+      own_job(set, {set.name, infix + "-" + job.purpose, job.component, JobRole::server_copy, std::move(container), std::move(spec)});
+  remove_claim_mounts(claim_templates(set), *member_at(out.tree, "spec.template.spec"));
   return out;
 }
 
@@ -208,6 +168,22 @@ ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool ac
                  {{"__MAY_RUN__", shell_boolean(may_run)},
                   {"__PORT__", std::to_string(zookeeper_ports(at(*server_container(pod.set), "ports")).client)},
                   {"__REPLICAS__", std::to_string(replicas_of(pod.set).value_or(1))}});
+}
+
+void add_job_metadata(const Value& metadata, Stages& stages) {
+  if (metadata.is_null()) return;
+  for (Stage& stage : stages.stages) {
+    for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
+      for (Action& action : *actions) {
+        for (Value& manifest : action.manifests) {
+          // The size Job is a rendered object, so it has the metadata already, and an overlay may have changed it since.
+          const bool is_rendered = at(manifest, {"metadata", "labels"}).find("app.kubernetes.io/name") != nullptr;
+          Value* pod = manifest.text_at("kind") == "Job" && !is_rendered ? member_at(manifest, "spec.template") : nullptr;
+          if (pod != nullptr) add_job_metadata(metadata, *pod);
+        }
+      }
+    }
+  }
 }
 
 // continue_from reuses a Job only if its deletion is directly followed by its creation.

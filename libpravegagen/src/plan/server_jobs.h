@@ -53,6 +53,9 @@ struct ServerPod {
 // Fails unless the other bookies or members have all data of this pod. It also fails if the server is running, unless may_run is set.
 [[nodiscard]] ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool accepts_loss);
 
+// Adds Platform::job_metadata to the pods of all Jobs that the stages run.
+void add_job_metadata(const Value& metadata, Stages& stages);
+
 // Like kubectl::run_job, but a resumed plan never reuses the result of a previous run.
 void rerun_job(const ComparedObject& job, std::string_view purpose, std::vector<Action>& actions);
 

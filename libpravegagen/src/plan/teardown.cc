@@ -114,6 +114,12 @@ class TeardownPlanner {
       if (metadata.ensemble != nullptr) {
         stage.actions.push_back(kubectl::skip_if_gone(*metadata.ensemble, "the metadata is then deleted with the ZooKeeper PVCs"));
       }
+      // A previous teardown that kept the data has deleted the ServiceAccount of the Job.
+      for (const ComparedObject& object : input_.objects) {
+        if (object.kind != "ServiceAccount" || object.namespace_ != job.namespace_) continue;
+        if (object.name != member_at(job.tree, "spec.template.spec")->text_at("serviceAccountName")) continue;
+        stage.actions.push_back(kubectl::apply(object.namespace_, "Apply " + kubectl::title_of(object) + " for the Job", {object.tree}));
+      }
       kubectl::run_job(job, "deletes the metadata", std::chrono::minutes(30), stage.actions);
       stage.actions.push_back(kubectl::remove(job));
       out_.stages.push_back(std::move(stage));
@@ -225,21 +231,23 @@ class TeardownPlanner {
 }  // namespace
 
 ComparedObject metadata_job(const ClusterMetadata& metadata) {
-  constexpr std::size_t kLongest = 63;  // the pods have the name in a label
-  constexpr std::string_view kSuffix = "-metadata-removal";
-  const std::string name = metadata.cluster.substr(0, kLongest - kSuffix.size()) + std::string(kSuffix);
   const Value amounts = Value::map({{"cpu", "500m"}, {"memory", "512Mi"}});
-  const Value container = Value::map({{"command", Value::list({"bash", "-c", script(metadata)})},
-                                      {"image", metadata.image},
-                                      {"imagePullPolicy", metadata.pull_policy},
-                                      {"name", "metadata"},
-                                      {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})},
-                                      {"securityContext", restricted_container()}});
-  Value pod = Value::map({{"automountServiceAccountToken", false}, {"containers", Value::list({container})}, {"restartPolicy", "Never"}});
-  if (!metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);
-  if (metadata.neighbour != nullptr) place_like(*metadata.neighbour, pod);
-  return own_job(metadata.namespace_, name, names::kMetadataRemovalJob, metadata.cluster, pod,
-                 Value::map({{"backoffLimit", std::int32_t{3}}}));
+  Value container = Value::map({{"command", Value::list({"bash", "-c", script(metadata)})},
+                                {"image", metadata.image},
+                                {"imagePullPolicy", metadata.pull_policy},
+                                {"name", "metadata"},
+                                {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
+  ComparedObject job = own_job(*metadata.neighbour, {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, JobRole::client,
+                                                     std::move(container), Value::map({{"backoffLimit", std::int32_t{3}}})});
+  add_job_metadata(metadata.job_metadata, *member_at(job.tree, "spec.template"));
+  // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
+  Value& pod = *member_at(job.tree, "spec.template.spec");
+  if (at(pod, "securityContext").empty()) {
+    if (!metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);
+    Value& own = pod.find("containers")->items().front();
+    if (at(own, "securityContext").empty()) own.set("securityContext", restricted_container());
+  }
+  return job;
 }
 
 Stages teardown(const TeardownInput& input) { return TeardownPlanner(input).plan(); }

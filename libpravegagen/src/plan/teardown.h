@@ -22,8 +22,9 @@ struct ClusterMetadata {
   Value pod_security;               // of a pod without volumes; null: none
   std::string storage;              // where its long-term data is when that is no object of the input: "the bucket events"; else empty
   const ComparedObject* ensemble;   // the set of its ZooKeeper, where that goes too; else null
-  const ComparedObject* neighbour;  // a workload of the namespace, whose nodes and registry credentials do for a Job; or null
+  const ComparedObject* neighbour;  // The workload in this namespace from which the Job inherits its pod settings. Never null.
   std::string ledgers = {};         // the node of its bookies, where an option names it and they go too
+  Value job_metadata = {};          // See Platform::job_metadata.
 };
 
 struct TeardownInput {

@@ -60,6 +60,8 @@ void harden_pod(const Platform& platform, std::string_view account, bool user_ac
   }
   workload.automount_token = false;
   workload.service_links = false;
+  workload.read_only_root = platform.read_only_root;
+  workload.job_metadata = platform.job_metadata;
   workload.image_pull_secrets = platform.pull_secrets;
   workload.claims_when_deleted = "Retain";
   workload.claims_when_scaled = "Retain";

@@ -44,6 +44,21 @@ void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, Worklo
   workload.makes_account = ServiceAccountModel{workload.service_account, workload.labels.object, {}, std::move(pull_secrets), {}};
 }
 
+// Scratch volumes contain only logs, heap dumps and copies of files from an image. Ephemeral ZooKeeper data and the user's volumes are not
+// among them.
+void list_disposable_volumes(Model& model) {
+  const auto list = [](WorkloadModel& workload) {
+    for (const ScratchModel& scratch : workload.scratch) workload.disposable_volumes.push_back(scratch.volume);
+  };
+  for (ZookeeperModel& zookeeper : model.zookeeper) list(zookeeper.workload);
+  for (BookieModel& bookies : model.bookkeeper) list(bookies.workload);
+  for (PravegaModel& pravega : model.pravega) {
+    list(pravega.segment_store.workload);
+    list(pravega.controller.workload);
+    if (pravega.controller.plugins) pravega.controller.workload.disposable_volumes.push_back(pravega.controller.plugins->volume);
+  }
+}
+
 Model resolve_hardened(const Program& program, const Links& links, const Platform& platform) {
   Model model;
   for (const ZookeeperResource& resource : program.zookeeper) {
@@ -66,6 +81,7 @@ Model resolve_hardened(const Program& program, const Links& links, const Platfor
     add_named_account(pod, model, model.zookeeper[i].workload);
     annotate_account(pod.service_account_annotations, model.zookeeper[i].workload);
   }
+  list_disposable_volumes(model);
   if (platform.network_policies) resolve_network(program, links, platform, model);
   model.monitoring = resolve_monitoring(program, links, platform, model);
   return model;

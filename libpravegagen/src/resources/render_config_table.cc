@@ -287,7 +287,7 @@ const Table& table_of<RenderConfigSpec>() {
                                              .hardened_default = "true"}),
       field<&RenderConfigSpec::read_only_root_filesystem>(
           "readOnlyRootFilesystem",
-          {.doc = "Gives every container a read-only root file system and a writable `/tmp` on an emptyDir volume. This includes init "
+          {.doc = "Gives every container a read-only root file system, and mounts an emptyDir at `/tmp` where needed. This includes init "
                   "containers, Jobs and your own containers, unless a container sets `securityContext.readOnlyRootFilesystem: false`.\n"
                   "Ignored in operator mode.",
            .hardened_default = "false"}),

@@ -115,10 +115,11 @@ void tls_switched_off(const PravegaResource& resource, DecodeContext& context) {
 void authorities(const PravegaResource& resource, DecodeContext& context) {
   const PravegaStaticTls& tls = value_or_empty(value_or_empty(resource.spec.tls).static_tls);
   if (!is_set(tls.ca_bundle)) return;
-  context.warning(Code::ignored_value, field_path<&PravegaClusterSpec::tls, &PravegaTls::static_tls, &PravegaStaticTls::ca_bundle>(),
-                  "the JVM trusts this CA bundle only if long-term storage is ECS and the container runs as root",
-                  "remove this field. Mount a Secret that contains a Java truststore with spec.pravega.segmentStoreSecret. Then add "
-                  "-Djavax.net.ssl.trustStore=PATH_TO_TRUSTSTORE to spec.pravega.segmentStoreJVMOptions");
+  context.warning(
+      Code::ignored_value, field_path<&PravegaClusterSpec::tls, &PravegaTls::static_tls, &PravegaStaticTls::ca_bundle>(),
+      "the JVM trusts this CA bundle only if long-term storage is ECS and the container runs as root with a writable root file system",
+      "remove this field. Mount a Secret that contains a Java truststore with spec.pravega.segmentStoreSecret. Then add "
+      "-Djavax.net.ssl.trustStore=PATH_TO_TRUSTSTORE to spec.pravega.segmentStoreJVMOptions");
 }
 
 void decided_lines(const ZookeeperResource& resource, DecodeContext& context) {

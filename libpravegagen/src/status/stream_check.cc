@@ -22,16 +22,6 @@ constexpr std::string_view kCheckScript =
 #include "shell/stream-check.sh.inc"
     ;
 
-const Value* first_container(const ComparedObject& workload) {
-  const Value* containers = member_at(workload.tree, "spec.template.spec.containers");
-  return containers == nullptr || !containers->is_list() || containers->empty() ? nullptr : &containers->items().front();
-}
-
-void copy(const Value* from, std::string_view member, Value& to) {
-  const Value* value = from == nullptr ? nullptr : from->find(member);
-  if (value != nullptr) to.set(member, *value);
-}
-
 std::string address(const StreamCheck& check) {
   std::int64_t port = kControllerRestPort;
   const Value* ports = member_at(check.service->tree, "spec.ports");
@@ -59,25 +49,18 @@ Value environment(const StreamCheck& check) {
 }  // namespace
 
 Value stream_check_job(const StreamCheck& check) {
-  constexpr std::size_t kLongest = 63;  // the pods have the name in a label
-  constexpr std::string_view kSuffix = "-stream-check";
-  const std::string name = check.cluster.substr(0, kLongest - kSuffix.size()) + std::string(kSuffix);
   const Value amounts = Value::map({{"cpu", "100m"}, {"memory", "64Mi"}});
   Value container = Value::map({{"command", Value::list({"/bin/sh", "-c", kCheckScript})},
                                 {"env", environment(check)},
                                 {"name", "check"},
                                 {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
-  const Value* server = first_container(*check.controller);
-  for (const std::string_view member : {"image", "imagePullPolicy", "securityContext"}) copy(server, member, container);
-  Value pod = Value::map(
-      {{"automountServiceAccountToken", false}, {"containers", Value::list({std::move(container)})}, {"restartPolicy", "Never"}});
-  copy(member_at(check.controller->tree, "spec.template.spec"), "securityContext", pod);
-  place_like(*check.controller, pod);
-  Value spec = Value::map({{"activeDeadlineSeconds", kSeconds},
-                           {"backoffLimit", std::int32_t{0}},
-                           {"template", Value()},
-                           {"ttlSecondsAfterFinished", std::int32_t{600}}});
-  return own_job(check.controller->namespace_, name, "stream-check", check.cluster, std::move(pod), std::move(spec)).tree;
+  Value spec =
+      Value::map({{"activeDeadlineSeconds", kSeconds}, {"backoffLimit", std::int32_t{0}}, {"ttlSecondsAfterFinished", std::int32_t{600}}});
+  Value job =
+      own_job(*check.controller, {check.cluster, "-stream-check", "stream-check", JobRole::client, std::move(container), std::move(spec)})
+          .tree;
+  add_job_metadata(check.job_metadata, *member_at(job, "spec.template"));
+  return job;
 }
 
 }  // namespace pvg

@@ -17,6 +17,7 @@ struct StreamCheck {
   bool tls = false;
   std::string credentials;  // a Secret with the keys pravega.client.auth.method and pravega.client.auth.token; empty:
                             // none are asked for
+  Value job_metadata = {};  // See Platform::job_metadata.
 };
 
 [[nodiscard]] Value stream_check_job(const StreamCheck& check);

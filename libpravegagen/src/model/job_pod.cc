@@ -1,0 +1,134 @@
+#include "model/job_pod.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "model/placement.h"
+#include "model/security.h"
+#include "resources/object_names.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+using placement::object_at;
+
+// Services, PodDisruptionBudgets and NetworkPolicies select the servers by these labels.
+constexpr std::array<std::string_view, 5> kSelectorLabels = {"app", "bookkeeper_cluster", "component", "kind", "pravega_cluster"};
+constexpr std::array<std::string_view, 3> kJobIdentityLabels = {"app.kubernetes.io/component", "app.kubernetes.io/instance",
+                                                                "app.kubernetes.io/managed-by"};
+constexpr std::string_view kAppArmorPrefix = "container.apparmor.security.beta.kubernetes.io/";
+// These keys refer to the server's configuration, volumes, containers or ports. Dapr injects a sidecar.
+constexpr std::array<std::string_view, 6> kServerOnlyPrefixes = {
+    "cluster-autoscaler.kubernetes.io/", kAppArmorPrefix, "dapr.io/", "kubectl.kubernetes.io/", "pravegagen.io/", "prometheus.io/"};
+
+// Kubernetes stops a native sidecar when the other containers have exited. Any other sidecar keeps a Job from completing.
+bool uses_native_sidecar(const Value& annotations) {
+  return std::ranges::any_of(members(annotations), [](const Member& one) {
+    return (one.key == "sidecar.istio.io/nativeSidecar" || one.key.ends_with("linkerd.io/proxy-enable-native-sidecar")) &&
+           one.value == Value("true");
+  });
+}
+
+bool is_inherited_by_job(const Member& entry, bool stays_in_mesh) {
+  const auto has = [&](std::string_view part) { return entry.key.find(part) != std::string::npos; };
+  if (std::ranges::any_of(kServerOnlyPrefixes, [&](std::string_view prefix) { return entry.key.starts_with(prefix); })) return false;
+  // Istio, Linkerd, Kuma, Consul, Vault and OpenTelemetry all request their sidecars with a key that contains this word.
+  if (!has("inject") || entry.value == Value("false") || entry.value == Value("disabled")) return true;
+  return stays_in_mesh && (has("istio.io/") || has("linkerd.io/"));
+}
+
+Value job_pod_metadata(const Value& server, const Value& own_labels) {
+  const bool stays_in_mesh = uses_native_sidecar(at(server, "annotations"));
+  Value labels;
+  Value annotations;
+  for (const Member& label : members(at(server, "labels"))) {
+    if (is_inherited_by_job(label, stays_in_mesh) && std::ranges::count(kSelectorLabels, label.key) == 0)
+      labels.set(label.key, label.value);
+  }
+  for (const Member& annotation : members(at(server, "annotations"))) {
+    if (is_inherited_by_job(annotation, stays_in_mesh)) annotations.set(annotation.key, annotation.value);
+  }
+  for (const Member& label : members(own_labels)) labels.set(label.key, label.value);
+  if (!stays_in_mesh) {
+    labels.set("sidecar.istio.io/inject", "false");
+    annotations.set("linkerd.io/inject", "disabled");
+  }
+  return Value::map({{"annotations", std::move(annotations)}, {"labels", std::move(labels)}});
+}
+
+// A Job needs the node pool and the architecture of the server. It must not depend on a single zone, which may be unavailable.
+Value job_node_affinity(Value nodes) {
+  if (items(at(nodes, {placement::kRequiredRules, "nodeSelectorTerms"})).empty()) return nodes;
+  for (Value& term : nodes.find(placement::kRequiredRules)->find("nodeSelectorTerms")->items()) {
+    if (items(at(term, "matchExpressions")).empty()) continue;
+    Value::List& expressions = term.find("matchExpressions")->items();
+    erase_if(expressions, [](const Value& one) {
+      return one.text_at("key") == placement::kZoneLabel && one.text_at("operator") == "In" && items(at(one, "values")).size() == 1;
+    });
+    if (!expressions.empty() || !at(term, "matchFields").empty()) continue;
+    nodes.erase(placement::kRequiredRules);  // This term now matches every node.
+    break;
+  }
+  return nodes;
+}
+
+void copy_members_except(const Value& from, std::initializer_list<std::string_view> skipped, Value& to) {
+  for (const Member& member : members(from)) {
+    if (std::ranges::count(skipped, member.key) == 0) to.set(member.key, member.value);
+  }
+}
+
+}  // namespace
+
+Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels) {
+  const Value& server_spec = at(server_template, "spec");
+  const Value::List& containers = items(at(server_spec, "containers"));
+  const auto found = std::ranges::find_if(
+      containers, [](const Value& one) { return std::ranges::count(names::kServerContainers, one.text_at("name")) > 0; });
+  const Value server = found == containers.end() ? Value() : *found;
+
+  Value spec = Value::map({{"restartPolicy", "Never"}});
+  copy_members_except(server_spec,
+                      {"affinity", "containers", "hostname", "readinessGates", "restartPolicy", "setHostnameAsFQDN", "subdomain",
+                       "terminationGracePeriodSeconds", "topologySpreadConstraints"},
+                      spec);
+  if (Value nodes = job_node_affinity(at(server_spec, {"affinity", "nodeAffinity"})); !nodes.empty()) {
+    spec.set("affinity", Value::map({{"nodeAffinity", std::move(nodes)}}));
+  }
+  Value own;
+  if (role == JobRole::server_copy) {
+    copy_members_except(server, {"args", "lifecycle", "livenessProbe", "ports", "readinessProbe", "startupProbe"}, own);
+  } else {
+    for (const char* field : {"initContainers", "resourceClaims", "resources", "volumes"}) spec.erase(field);
+    spec.set("automountServiceAccountToken", false);
+    for (const char* field : {"image", "imagePullPolicy", "securityContext"}) {
+      if (const Value* value = server.find(field)) own.set(field, *value);
+    }
+  }
+  copy_members_except(container, {}, own);
+  spec.set("containers", Value::list({std::move(own)}));
+  security::mount_tmp({container.text_at("name")}, spec);
+
+  const Value& server_metadata = at(server_template, "metadata");
+  Value metadata = job_pod_metadata(server_metadata, labels);
+  if (const Value* profile = at(server_metadata, "annotations").find(concat({kAppArmorPrefix, server.text_at("name")}))) {
+    object_at(metadata, "annotations").set(concat({kAppArmorPrefix, container.text_at("name")}), *profile);
+  }
+  return Value::map({{"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
+}
+
+void add_job_metadata(const Value& metadata, Value& job_template) {
+  for (const Member& kind : members(metadata)) {
+    for (const Member& entry : members(kind.value)) {
+      if (kind.key == "labels" && std::ranges::count(kJobIdentityLabels, entry.key) > 0) continue;
+      object_at(object_at(job_template, "metadata"), kind.key).set(entry.key, entry.value);
+    }
+  }
+}
+
+}  // namespace pvg

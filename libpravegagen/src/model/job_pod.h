@@ -1,0 +1,22 @@
+// Builds the pod template of every Job from the pod template of a server. The Job starts with all settings of the server and drops those
+// that must not apply to it, so a setting cannot reach the servers and miss their Jobs.
+#pragma once
+
+#include <cstdint>
+
+#include "value/value.h"
+
+namespace pvg {
+
+enum class JobRole : std::uint8_t {
+  client,       // The Job only connects to servers. It gets no volumes, environment variables or init containers.
+  server_copy,  // The Job runs the server's own tools, so it keeps all three.
+};
+
+// The members of `container` replace those that it inherits from the server's container. `labels` identify the Job.
+[[nodiscard]] Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels);
+
+// Adds Platform::job_metadata to the result of job_pod.
+void add_job_metadata(const Value& metadata, Value& job_template);
+
+}  // namespace pvg
