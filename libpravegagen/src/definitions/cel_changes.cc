@@ -5,22 +5,32 @@
 #include "catalog/immutable_options.h"
 #include "catalog/properties.h"
 #include "schema/pass_through_type.h"
+#include "text/trim.h"
 
 namespace pvg {
 
 namespace {
 
-#define PVG_THREE_NUMBERS "[0-9]+\\\\.[0-9]+\\\\.[0-9]+"
-#define PVG_NUMBERS(text) "[" text ".find('" PVG_THREE_NUMBERS "').split('.').map(n, int(n))]"
-constexpr std::string_view kNotBelow =
-    "!self.matches('^v?" PVG_THREE_NUMBERS "') || !oldSelf.matches('^v?" PVG_THREE_NUMBERS "') || "
-    PVG_NUMBERS("self") ".all(new, " PVG_NUMBERS("oldSelf") ".all(old, "
-    "new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))";
-
-// ValidatePravegaVersion (pravega-operator api/v1beta1/pravegacluster_webhook.go).
+// The rule is on the whole resource, because the rollback of an unfinished upgrade is recognized by the status.
 CelChange no_downgrade(std::string_view at) {
-  return {std::string(at), std::string(kNotBelow),
-          "downgrades are not supported, because an older version might not read data written by a newer one"};
+  constexpr std::string_view kThreeNumbers = R"([0-9]+\\.[0-9]+\\.[0-9]+)";
+  std::string rule;
+  std::string path = ".spec";
+  const auto is_unset = [&] { rule += concat({"!has(self", path, ") || !has(oldSelf", path, ") || "}); };
+  is_unset();
+  for (const std::string_view part : split(at, '.')) {
+    path += concat({".", part});
+    is_unset();
+  }
+  const auto numbers = [&](std::string_view whose) {
+    return concat({"[", whose, path, ".find('", kThreeNumbers, "').split('.').map(n, int(n))]"});
+  };
+  rule += concat({"has(oldSelf.status) && has(oldSelf.status.currentVersion) && self", path, " == oldSelf.status.currentVersion || !self",
+                  path, ".matches('^v?", kThreeNumbers, "') || !oldSelf", path, ".matches('^v?", kThreeNumbers, "') || ", numbers("self"),
+                  ".all(new, ", numbers("oldSelf"),
+                  ".all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"});
+  return {std::string(at), std::move(rule),
+          "downgrades are not supported, because an older version might not read data written by a newer one", true};
 }
 
 std::string same(std::string_view field) {

@@ -13,6 +13,7 @@ struct CelChange {
   std::string at;  // below spec
   std::string rule;
   std::string message;
+  bool is_on_resource = false;  // `self` is the whole resource, and `at` only locates the error.
 };
 
 [[nodiscard]] std::vector<CelChange> server_change_rules(const KnownKind& known);

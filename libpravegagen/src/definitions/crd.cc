@@ -100,13 +100,21 @@ Value version_schema(const KnownKind& known, bool is_stored, SchemaText detail) 
   Value spec = is_stored ? structural_schema(known.spec(), detail) : outline_schema(known.spec(), detail);
   for (const CelRule& rule : server_rules(known)) add_rule(spec, rule.at, rule.rule, rule.message);
   for (const CelChange& rule : server_relation_rules(known)) add_rule(spec, rule.at, rule.rule, rule.message);
-  for (const CelChange& change : server_change_rules(known)) add_rule(spec, change.at, change.rule, change.message);
+  Value::List resource_rules;
+  for (const CelChange& change : server_change_rules(known)) {
+    if (change.is_on_resource) {
+      resource_rules.push_back(Value::map({{"rule", change.rule}, {"message", change.message}, {"fieldPath", ".spec." + change.at}}));
+    } else {
+      add_rule(spec, change.at, change.rule, change.message);
+    }
+  }
   Value root = object(Value::map({{"apiVersion", text()},
                                   {"kind", text()},
                                   {"metadata", Value::map({{"type", "object"}})},
                                   {"spec", std::move(spec)},
                                   {"status", status_schema(known.spec == kZookeeperCluster.spec)}}));
   if (detail == SchemaText::full) root.set("description", Value(known.spec().doc));
+  if (!resource_rules.empty()) root.set("x-kubernetes-validations", std::move(resource_rules));
   return Value::map({{"openAPIV3Schema", std::move(root)}});
 }
 

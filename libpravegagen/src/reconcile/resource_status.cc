@@ -40,10 +40,10 @@ std::int64_t timeout_minutes(const Value& resource) {
 }
 
 // Pods often fail to start for a while, for example until an autoscaler has added a node. A rollout is therefore stalled only after the
-// timeout.
-void describe_step(const NextStep& step, const Value& resource, ClusterStatus& health) {
+// timeout. Returns whether the step concerns the resource.
+bool describe_step(const NextStep& step, const Value& resource, ClusterStatus& health) {
   const auto affects_it = [&](const std::string& component) { return affects(component, resource); };
-  if (step.state == State::done || (!step.components.empty() && std::ranges::none_of(step.components, affects_it))) return;
+  if (step.state == State::done || (!step.components.empty() && std::ranges::none_of(step.components, affects_it))) return false;
   const bool is_current = step.components.empty() || affects_it(step.components.front());
   const std::string_view title = step.action.text_at("title");
   const Condition pods = health.conditions.back();
@@ -61,6 +61,7 @@ void describe_step(const NextStep& step, const Value& resource, ClusterStatus& h
   if (step.reason != "ApprovalRequired") health.conditions[0] = {"Ready", false, reason, message};
   health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
   health.conditions[2] = is_stalled ? Condition{"Stalled", true, reason, message} : Condition{"Stalled"};
+  return true;
 }
 
 // These have the form that zookeeper-operator reports.
@@ -91,7 +92,13 @@ bool affects(std::string_view component, const Value& resource) {
 
 Value resource_status(const Value& resource, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
   ClusterStatus health = health_of(resource, live);
-  describe_step(step, resource, health);
+  const bool is_changing = describe_step(step, resource, health);
+  // The version changes only when the upgrade is complete. Until then, the CRD admits a rollback to it.
+  if (const std::string_view running = at(resource, "status").text_at("currentVersion"); is_changing && !running.empty()) {
+    if (health.target_version.empty() && health.current_version != running) health.target_version = health.current_version;
+    if (health.target_version == running) health.target_version.clear();
+    health.current_version = running;
+  }
   health.own_conditions.insert(health.own_conditions.end(), health.conditions.begin(), health.conditions.end());
   Value status = operator_status(health);
   erase_if(status.find("members")->members(), [](const Member& member) { return member.value.is_null(); });

@@ -288,6 +288,7 @@ class OperatorTest(LoopTest):
         self.assertTrue(180 <= (self.time - started).total_seconds() < 420, self.time - started)
         self.assertRegex(str(self.condition(PV, "Stalled")), "ImagePullBackOff.*Pod/pravega-pravega-segment-store")
         self.assert_ready(ZK, BK)
+        self.assertEqual([self.cluster.get(*PV)["status"][key] for key in ("currentVersion", "targetVersion")], ["0.12.0", "0.13.0"])
         self.cluster.patch(*PV, {"spec": {"version": "0.12.0", "pravega": None}})
         self.settle()
         self.assert_ready()

@@ -1,0 +1,394 @@
+#include "commands/group_step.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "commands/next.h"
+#include "commands/plan.h"
+#include "commands/status.h"
+#include "model/checksum.h"
+#include "plan/kubectl.h"
+#include "program/metadata.h"
+#include "reconcile/conditions.h"
+#include "reconcile/ownership.h"
+#include "reconcile/resource_status.h"
+#include "reconcile/writes.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+NextStep blocked_step(std::string reason, std::string message) {
+  return {.state = State::blocked, .reason = std::move(reason), .message = std::move(message)};
+}
+
+Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message) {
+  return Value::map({{"object", reference_to(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
+}
+
+class GroupReconciler {
+ public:
+  GroupReconciler(const ResourceGroup& group, const NamespaceState& space)
+      : group_(group), space_(space), id_(group_id(group)), progress_(space.answers.progress("progress/" + id_)), live_(space.objects) {
+    for (const GroupMember& member : group) is_first_sight_ = is_first_sight_ && !has_our_status(member.resource);
+  }
+
+  NextStep step() {
+    if (std::optional<NextStep> out = yield_to_upstream()) return std::move(*out);
+    const bool is_paused = std::ranges::count(annotation_values(group_, "paused"), "true") > 0;
+    const bool is_deleting = std::ranges::any_of(group_, [](const GroupMember& member) { return is_being_deleted(member.resource); });
+    if (!is_paused || space_.is_terminating) {
+      Value::List writes = release_claims(group_, space_.objects);
+      if (writes.empty()) writes = finalizer_writes(group_, space_.is_terminating && is_deleting);
+      if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = progress_};
+    }
+    // Kubernetes deletes everything in the namespace, and rejects new objects.
+    if (space_.is_terminating) return {};
+    NextStep out = is_deleting ? delete_members() : update();
+    if (out.state == State::read) return out;
+    if (out.reason == "ReadFailed") {
+      out.progress = progress_;
+      if (out.state == State::wait) return out;
+    }
+    if (is_paused && out.state != State::done) pause(out);
+    // These writes change the resources, so they cannot follow a write of the status.
+    if (out.state == State::write && out.action.is_null()) return out;
+    const std::string_view failure = space_.answers.text("failure/" + id_);
+    if (out.state == State::write && !failure.empty()) {
+      out.reason = "WriteFailed";
+      out.message += concat({" failed: ", failure});
+    }
+    report(out);
+    return out;
+  }
+
+ private:
+  [[nodiscard]] static const Value& recorded(const GroupMember& member, std::string_view key) {
+    return at(member.resource, {"status", "pravegagen", key});
+  }
+
+  // An upstream operator that starts again replaces the status or restores its finalizer.
+  std::optional<NextStep> yield_to_upstream() const {
+    for (const GroupMember& member : group_) {
+      if (has_our_status(member.resource) && !has_upstream_finalizer(member.resource)) continue;
+      Snapshot deployments;
+      space_.answers.read({"apps/v1", "Deployment", {}, {}, Tolerate::not_found_or_forbidden}, deployments);
+      if (!deployments.is_complete()) return incomplete_step(std::move(deployments));
+      std::ranges::copy_if(space_.objects, std::back_inserter(deployments.objects),
+                           [](const auto& one) { return one.kind == "Deployment"; });
+      const std::string name = upstream_operator(member.resource, deployments.objects);
+      if (name.empty()) continue;
+      NextStep out = blocked_step("UpstreamOperatorRunning",
+                                  concat({"The upstream operator in Deployment ", name, " manages ", resource_title(member.resource),
+                                          ", so pravegagen changes nothing. To hand the cluster over, scale that Deployment to 0"}));
+      out.events.push_back(event_about(member.resource, "Warning", out.reason, out.message));
+      return out;
+    }
+    return std::nullopt;
+  }
+
+  void pause(NextStep& step) const {
+    if (step.state != State::blocked) step.reason = "Paused";
+    step.state = State::blocked;
+    step.message += concat({step.message.empty() ? "" : ". ", "The annotation pravegagen.io/paused stops all changes"});
+    step.writes = {};
+    step.progress = progress_;
+  }
+
+  [[nodiscard]] std::string choose_mode() const {
+    if (const std::vector<std::string> modes = annotation_values(group_, "mode"); !modes.empty()) return modes.front();
+    if (const std::string_view mode = space_.config.text_at("mode"); !mode.empty()) return std::string(mode);
+    for (const std::string_view mode : {"operator", "hardened"}) {
+      if (std::ranges::any_of(group_, [&](const GroupMember& member) { return recorded(member, "mode") == Value(mode); }))
+        return std::string(mode);
+    }
+    return comes_from_upstream(group_, space_.objects) ? "operator" : "hardened";
+  }
+
+  // The inputs are the resources, the ConfigMaps that they name, and the RenderConfig.
+  void collect_inputs() {
+    mode_ = choose_mode();
+    Value config = space_.config;
+    config.set("mode", mode_);
+    std::string specs = compact_json(config);
+    const auto add = [&](const Value& document) { sources_.push_back({resource_title(document), compact_json(document)}); };
+    for (const GroupMember& member : group_) {
+      const Value document = input_document(member.resource);
+      const Value& spec = at(document, "spec");
+      add(document);
+      specs += concat({metadata_text(document, "uid"), compact_json(spec)});
+      for (const ComparedObject& map : space_.objects) {
+        const bool is_named =
+            map.name == trim(spec.text_at("envVars")) || map.name == trim(at(spec, "pravega").text_at("segmentStoreEnvVars"));
+        if (map.kind != "ConfigMap" || !is_named || std::ranges::count(sources_, resource_title(map.tree), &Source::name) > 0) continue;
+        add(Value::map({{"apiVersion", "v1"},
+                        {"kind", "ConfigMap"},
+                        {"metadata", Value::map({{"name", map.name}, {"namespace", map.namespace_}})},
+                        {"data", at(map.tree, "data")}}));
+        specs += sources_.back().text;
+      }
+    }
+    sources_.push_back(
+        {"RenderConfig", compact_json(Value::map({{"apiVersion", kRenderConfigVersion}, {"kind", kRenderConfigKind}, {"spec", config}}))});
+    input_digest_ = checksum(specs);
+  }
+
+  [[nodiscard]] std::string diagnostic_text(const Diagnostic& one) const {
+    return concat({one.location ? sources_[one.location->source].name + ": " : "", one.path.text(), one.path.empty() ? "" : ": ",
+                   one.message, " [", code_text(one.code), "]", one.hint.empty() ? "" : ". Hint: ", one.hint});
+  }
+
+  [[nodiscard]] NextStep invalid_step() const {
+    const auto first = std::ranges::find(diagnostics_.all(), Severity::error, &Diagnostic::severity);
+    const std::size_t others = diagnostics_.error_count() - 1;
+    return blocked_step("InvalidSpec", diagnostic_text(*first) + (others == 0 ? "" : ". Other errors: " + std::to_string(others)));
+  }
+
+  // The servers read these Secrets only at startup. The UID prevents guessing a password from the digest.
+  std::string secrets_digest(Snapshot& snapshot) const {
+    std::string text;
+    for (const GroupMember& member : group_) {
+      const Value& authentication = at(member.resource, {"spec", "authentication"});
+      for (const std::string_view field : {"passwordAuthSecret", "controllerTokenSecret", "segmentStoreTokenSecret"}) {
+        if (authentication.text_at(field).empty() || !(at(authentication, "enabled") == Value(true))) continue;
+        const std::size_t count = snapshot.objects.size();
+        space_.answers.read({"v1", "Secret", space_.name, authentication.text_at(field)}, snapshot);
+        if (snapshot.objects.size() == count) continue;
+        text += concat({metadata_text(snapshot.objects.back().tree, "uid"), compact_json(at(snapshot.objects.back().tree, "data"))});
+        snapshot.objects.pop_back();
+      }
+    }
+    return text.empty() ? text : checksum(text);
+  }
+
+  [[nodiscard]] std::vector<std::string> requested_restarts(const std::string& secrets) const {
+    std::vector<std::string> out;
+    for (const GroupMember& member : group_) {
+      const Value& resource = member.resource;
+      const bool is_triggered =
+          at(resource, {"spec", "triggerRollingRestart"}) == Value(true) && recorded(member, "restartTriggered").is_null();
+      const bool has_new_secrets =
+          !secrets.empty() && !recorded(member, "secrets").is_null() && !(recorded(member, "secrets") == Value(secrets));
+      const bool restarts_all = annotation(resource, "restart") == "true" || ((is_triggered || has_new_secrets) && !is_first_sight_);
+      if (!restarts_all) continue;
+      if (resource.text_at("kind") == "PravegaCluster") {
+        out.insert(out.end(), {"segment-store", "controller"});
+      } else {
+        out.emplace_back(resource.text_at("kind") == "ZookeeperCluster" ? "zookeeper" : "bookie");
+      }
+    }
+    std::ranges::copy_if(annotation_values(group_, "restart"), std::back_inserter(out),
+                         [](const std::string& one) { return one != "true"; });
+    return out;
+  }
+
+  static std::vector<Stage> stream_check_stages(const Run& run) {
+    std::vector<Stage> out;
+    for (const Value& tree : stream_check_jobs(run)) {
+      const ComparedObject job{"batch/v1", "Job", std::string(metadata_text(tree, "namespace")), std::string(metadata_text(tree, "name")),
+                               nullptr,    tree};
+      Stage& stage = out.emplace_back();
+      stage.title = "Check that a stream can be created";
+      stage.component = component_text(Component::controller);
+      kubectl::run_job(job, "creates and deletes a test stream", {}, stage.actions);
+      stage.actions.push_back(kubectl::remove_with_pods(job));
+    }
+    return out;
+  }
+
+  NextStep update() {
+    if (!space_.config_problem.empty()) return blocked_step("InvalidSpec", space_.config_problem);
+    // The API server drops the fields that the CRDs of the upstream operators lack.
+    if (std::ranges::any_of(group_, [](const GroupMember& one) {
+          return has_our_status(one.resource) && at(one.resource, {"status", "observedGeneration"}).is_null();
+        })) {
+      return blocked_step("OutdatedCRD", "The installed CRD cannot store the status. Apply the output of `pravegagen crd`");
+    }
+    collect_inputs();
+    CompileOptions options;
+    const Run run = compiled(sources_, options, diagnostics_);
+    if (diagnostics_.has_errors()) return invalid_step();
+    std::vector<ComparedObject> rendered = compared_objects(run.graph);
+    Snapshot snapshot;
+    space_.answers.read_for(rendered, snapshot);
+    const std::string secrets = secrets_digest(snapshot);
+    if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+    live_ = std::move(snapshot.objects);
+    if (const std::string conflict = set_owners(rendered, live_); !conflict.empty()) {
+      return {
+          .state = State::wait, .reason = "Conflict", .message = conflict + ". Wait until that object is deleted, or rename the resource"};
+    }
+    const ObjectIndex index(live_);
+    const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
+    if (std::optional<NextStep> out = await_pravega(rendered, runs)) return std::move(*out);
+    const bool is_running = std::ranges::any_of(rendered, runs);
+    // A cluster that runs before pravegagen first sees it must not restart just because of the new operator.
+    is_settled_ = is_first_sight_
+                      ? is_running && progress_.is_null() && annotation_values(group_, "mode").empty()
+                      : std::ranges::all_of(group_, [&](const GroupMember& one) { return recorded(one, "input") == Value(input_digest_); });
+    options.accepted = annotation_values(group_, "accept");
+    if (is_running) options.restart = requested_restarts(secrets);
+    if (is_running) options.replace = annotation_values(group_, "replace");
+    const bool has_requests = !options.restart.empty() || !options.replace.empty();
+    NextInput input{sources_, options, run, std::move(rendered), live_, progress_, seconds_of(space_.now).value_or(0)};
+    if (!is_settled_ && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
+    input.tolerated = recorded(group_.front(), "tolerated");
+    input.requires_approval = is_settled_ && !has_requests;
+    input.approval = join(annotation_values(group_, "approve"), ",");
+    NextStep out = next_step(std::move(input), diagnostics_);
+    if (diagnostics_.has_errors()) return invalid_step();
+    has_plan_ = out.reason != "DataLoss" && out.reason != "Forbidden";
+    if (out.has_finished_plan || is_first_sight_ || !is_running) secrets_ = secrets;
+    if (Value::List writes = out.has_finished_plan ? remove_requests() : Value::List(); !writes.empty()) {
+      return {.state = State::write, .writes = std::move(writes), .progress = std::move(out.progress)};
+    }
+    // After a finished restart, a later request must start a new plan, although it has the same target.
+    if (out.state == State::done && !has_requests) out.progress = {};
+    return out;
+  }
+
+  // Resources are created one at a time. Bookies that started before their PravegaCluster existed would register under the wrong path.
+  template <typename Predicate>
+  std::optional<NextStep> await_pravega(const std::vector<ComparedObject>& rendered, Predicate runs) const {
+    const auto warning = std::ranges::find(diagnostics_.all(), Code::ledger_path_unknown, &Diagnostic::code);
+    const auto is_new_bookie = [&](const ComparedObject& one) {
+      return is_workload(one) && one.node->component == Component::bookie && !runs(one);
+    };
+    if (mode_ != "hardened" || warning == diagnostics_.all().end() || std::ranges::none_of(rendered, is_new_bookie)) return std::nullopt;
+    return NextStep{
+        .state = State::wait, .reason = "WaitingForPravegaCluster", .message = diagnostic_text(*warning), .components = {"bookie"}};
+  }
+
+  [[nodiscard]] Value::List remove_requests() const {
+    Value::List out;
+    for (const GroupMember& member : group_) {
+      if (annotation(member.resource, "restart").empty() && annotation(member.resource, "replace").empty()) continue;
+      out.push_back(metadata_write(member.resource, "annotations",
+                                   Value::map({{"pravegagen.io/restart", Value()}, {"pravegagen.io/replace", Value()}})));
+    }
+    return out;
+  }
+
+  NextStep delete_members() {
+    if (std::string obstacle = deletion_obstacle(group_); !obstacle.empty()) return blocked_step("DeletionBlocked", std::move(obstacle));
+    std::vector<std::string> titles;
+    for (std::size_t i = 0; i < group_.size(); ++i) {
+      if (is_being_deleted(group_[i].resource) && deletes_data(group_, i)) titles.push_back(resource_title(group_[i].resource));
+    }
+    std::optional<NextStep> out = titles.empty() ? std::nullopt : tear_down(titles);
+    return out ? std::move(*out) : NextStep{.state = State::write, .writes = finalizer_writes(group_, true)};
+  }
+
+  // Returns nothing when the teardown is complete.
+  std::optional<NextStep> tear_down(const std::vector<std::string>& titles) {
+    collect_inputs();
+    CompileOptions options;
+    options.runs = true;
+    Run run = read(sources_, options, diagnostics_);
+    if (!compile_despite_rules(sources_, options, run, diagnostics_)) return invalid_step();
+    const std::vector<ComparedObject> rendered = compared_objects(run.graph);
+    Snapshot snapshot;
+    space_.answers.read_for(rendered, snapshot);
+    if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+    live_ = std::move(snapshot.objects);
+    Value progress = progress_;
+    const std::string target = "delete " + join(titles, ",");
+    if (progress.text_at("target") != target || progress.find("actions") == nullptr) {
+      TeardownInput input{rendered, cluster_metadata(run, rendered), true};
+      std::erase_if(input.objects, [&](const ComparedObject& object) {
+        return std::ranges::count(titles, resource_title(object.node->origin->root)) == 0;
+      });
+      std::erase_if(input.metadata,
+                    [&](const ClusterMetadata& one) { return std::ranges::count(titles, "PravegaCluster/" + one.cluster) == 0; });
+      progress = Value::map({{"target", target}, {"actions", action_list(teardown(input))}});
+    }
+    Verdict verdict{};
+    std::optional<NextStep> out = continue_plan(progress, live_, false, seconds_of(space_.now).value_or(0), verdict);
+    if (verdict == Verdict::outdated) return NextStep{.state = State::wait, .reason = "Deleting", .message = "The teardown starts again"};
+    if (!out) return out;
+    if (out->state != State::blocked) out->reason = "Deleting";
+    out->progress = std::move(progress);
+    return out;
+  }
+
+  // The operator's memory across restarts. None of it describes a plan.
+  [[nodiscard]] Value record_for(const GroupMember& member, const NextStep& step) const {
+    Value record = at(member.resource, {"status", "pravegagen"});
+    if (!has_plan_) return record;
+    const bool is_done = step.state == State::done;
+    record.set("mode", mode_);
+    record.erase("input");
+    if (is_settled_ || is_done) record.set("input", input_digest_);
+    if (is_done) record.set("tolerated", step.tolerated.empty() ? Value() : step.tolerated);
+    if (secrets_ && member.resource.text_at("kind") == "PravegaCluster")
+      record.set("secrets", secrets_->empty() ? Value() : Value(*secrets_));
+    if (!(at(member.resource, {"spec", "triggerRollingRestart"}) == Value(true))) {
+      record.erase("restartTriggered");
+    } else if (secrets_) {
+      record.set("restartTriggered", true);
+    }
+    erase_if(record.members(), [](const Member& entry) { return entry.value.is_null(); });
+    return record;
+  }
+
+  void add_events(const Value& resource, const Value& status, NextStep& step) const {
+    const Value updated = Value::map({{"status", status}});
+    const Value& stalled = condition_of(updated, "Stalled");
+    if (is_condition_true(updated, "Stalled") && stalled.text_at("reason") != condition_of(resource, "Stalled").text_at("reason")) {
+      step.events.push_back(event_about(resource, "Warning", stalled.text_at("reason"), stalled.text_at("message")));
+    }
+    if (is_condition_true(updated, "Ready") && !is_condition_true(resource, "Ready")) {
+      step.events.push_back(event_about(resource, "Normal", "Ready", "The cluster matches the spec, and all pods are ready"));
+    }
+    if (at(resource, {"status", "observedGeneration"}) == at(status, "observedGeneration") || step.reason == "OutdatedCRD") return;
+    for (const Diagnostic& one : diagnostics_.all()) {
+      // The owners that this warning describes are removed from the PVCs.
+      if (!one.location || one.code == Code::live_object || sources_[one.location->source].name != resource_title(resource)) continue;
+      step.events.push_back(event_about(resource, "Warning", code_text(one.code), diagnostic_text(one)));
+    }
+  }
+
+  // The status comes before the other writes. If a resource has changed since it was read, its patch fails, and the step ends there.
+  void report(NextStep& step) const {
+    Value::List writes;
+    bool is_announced = step.state != State::write;
+    for (const GroupMember& member : group_) {
+      const Value& resource = member.resource;
+      Value status = resource_status(resource, step, live_, space_.now);
+      if (Value record = record_for(member, step); !record.empty()) status.set("pravegagen", std::move(record));
+      add_events(resource, status, step);
+      if (!is_announced && affects(step.action.text_at("component"), resource)) {
+        step.events.push_back(event_about(resource, "Normal", "Updating", step.action.text_at("what")));
+        is_announced = true;
+      }
+      Value patch = merge_patch(at(resource, "status"), status);
+      if (patch.empty()) continue;
+      writes.push_back(patch_write(resource, Value::map({{"status", std::move(patch)}}), true));
+      writes.back().set("subresource", "status");
+    }
+    for (Value& write : step.writes) writes.push_back(std::move(write));
+    step.writes = std::move(writes);
+  }
+
+  const ResourceGroup& group_;
+  const NamespaceState& space_;
+  std::string id_;
+  Value progress_;
+  bool is_first_sight_ = true;  // No member has a status from pravegagen.
+  std::vector<Source> sources_;
+  Diagnostics diagnostics_;
+  std::vector<ComparedObject> live_;
+  std::string mode_;
+  std::string input_digest_;
+  bool is_settled_ = false;             // The cluster has matched this input before, so a new difference was not requested.
+  bool has_plan_ = false;               // The input is valid, and its plan has no blocker.
+  std::optional<std::string> secrets_;  // The digest of the Secrets. It is set if no restart is pending.
+};
+
+}  // namespace
+
+NextStep group_step(const ResourceGroup& group, const NamespaceState& space) { return GroupReconciler(group, space).step(); }
+
+}  // namespace pvg::reconcile
