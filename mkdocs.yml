@@ -60,6 +60,7 @@ nav:
       - Backup, restore and uninstalling: backup.md
       - Monitoring and alerts: monitoring.md
       - Troubleshooting: troubleshooting.md
+      - The operator: operator.md
   - GitOps and CI:
       - Deployment tools: integrations.md
       - Pull request checks: pull-requests.md
@@ -72,7 +73,10 @@ nav:
       - From the upstream operators: migration.md
       - From v1alpha1: v1alpha1.md
   - Libraries:
-      - C, C++, Go, Python and JavaScript: embedding.md
+      - C and C++: embedding.md
+      - Go: go.md
+      - Python: python.md
+      - JavaScript: javascript.md
       - Writing an operator: embedding-operators.md
       - Call protocol and WebAssembly: embedding-protocol.md
       - Compatibility: abi.md

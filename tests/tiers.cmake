@@ -32,12 +32,14 @@ function(preset_test tier preset seconds)
     "cmake --preset $0 && cmake --build --preset $0 --parallel 2 && ctest --preset $0 --parallel 2 --no-tests=error \"$@\"" ${preset} ${ARGN})
 endfunction()
 
-tier_test(lint linters SECONDS 200 NEEDS lint go node python library COMMAND scripts/lint $<${thorough}:--analyze>)
+tier_test(lint linters SECONDS 200 NEEDS lint wasm go node python library COMMAND scripts/lint $<${thorough}:--analyze>)
 tier_test(lint kubernetes-types NEEDS go COMMAND scripts/generate/kubernetes-types/generate --check)
 
 tier_test(bindings wasm-build SECONDS 150 NEEDS node COMMAND tests/api/bindings.sh wasm)
 tier_test(bindings python NEEDS python COMMAND tests/api/bindings.sh python ${tool})
 tier_test(bindings javascript NEEDS node COMMAND tests/api/bindings.sh javascript)
+tier_test(bindings pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindings.sh pip ${tool})
+tier_test(bindings npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool})
 tier_test(bindings go-binding NEEDS go library COMMAND go -C bindings/go test -race -count=1 .)
 tier_test(bindings go-module NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
 tier_test(bindings site NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
@@ -91,6 +93,7 @@ tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations libr
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
 tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
+tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARGET_FILE:call_driver> --all)
 tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)

@@ -52,7 +52,7 @@ constexpr Output kOutputs[] = {
     {"summarize|lint|graph|diff|advise_scale|plan|teardown|live_status|explain_survival|explain_field|explain_modes", "yaml",
      PVG_FORMAT_YAML, "Structured data as YAML"},
     {"diff", "patch", PVG_FORMAT_PATCH, "JSON Patch (RFC 6902) for each changed object, plus the added and removed objects"},
-    {"plan", "html", PVG_FORMAT_HTML, "Web page with the diagram, the stages and the changes to each object"},
+    {"plan", "html", PVG_FORMAT_HTML, "Web page with the verdict, the stages, the changes to each object and the diagram"},
     {"plan|teardown", "script", PVG_FORMAT_SCRIPT, "Self-contained Bash script that runs the stages with kubectl"},
     {"plan|teardown", "workflow", PVG_FORMAT_WORKFLOW, "Argo Workflow that runs the stages"},
 };
