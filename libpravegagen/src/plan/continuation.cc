@@ -24,10 +24,22 @@ void keep_jobs(const LiveState& live, std::vector<Action>& actions) {
   }
 }
 
+// Without this, a client that stops after every write would repeat the annotation and never reach the next action.
+bool sets_existing_annotation(const LiveState& live, const Step& step) {
+  const Value::Map& annotations = members(at(step.details, {"patch", "metadata", "annotations"}));
+  const ComparedObject* object = annotations.size() == 1 ? live.find(object_of(step)) : nullptr;
+  return object != nullptr && !annotations.front().value.is_null() &&
+         at(object->tree, {"metadata", "annotations", annotations.front().key}) == annotations.front().value;
+}
+
 }  // namespace
 
 void continue_from(const LiveState& live, Stages& stages) {
-  if (!stages.stages.empty()) keep_jobs(live, stages.stages.front().actions);
+  if (!stages.stages.empty()) {
+    std::vector<Action>& actions = stages.stages.front().actions;
+    keep_jobs(live, actions);
+    std::erase_if(actions, [&](const Action& action) { return sets_existing_annotation(live, action.step); });
+  }
   std::set<std::string> gone;  // who has the name later is another one
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
