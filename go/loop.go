@@ -8,13 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 )
 
 // Client performs requests to the Kubernetes API server for a [Loop] or a [Reconciler]. If the server rejects a request, the method
 // must return an error that wraps an [*APIError]. The library decides whether the failure matters.
 type Client interface {
-	// Read returns the JSON of an object or a list. It must read from the API server, never from a cache.
+	// Read returns the JSON of an object or a list. It must read from the API server, never from a cache. It is called
+	// from several goroutines at a time.
 	Read(ctx context.Context, read Read) ([]byte, error)
 	// Write performs one write.
 	Write(ctx context.Context, write Write) error
@@ -209,21 +211,35 @@ func callWithReads(ctx context.Context, client Client, request Request, into any
 		if err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrInternal, err)
 		}
-		answered := request.Live
 		for _, read := range output.Reads {
-			if slices.ContainsFunc(answered, func(input Input) bool { return input.Name == read.ID }) {
+			if slices.ContainsFunc(request.Live, func(input Input) bool { return input.Name == read.ID }) {
 				return nil, fmt.Errorf("%w: the read %s was requested twice", ErrInternal, read.ID)
 			}
+		}
+		request.Live = append(request.Live, performReads(ctx, client, output.Reads)...)
+	}
+}
+
+// performReads reads concurrently, because the API server can wait 100 ms for its cache before it answers a list.
+func performReads(ctx context.Context, client Client, reads []Read) []Input {
+	const concurrentReads = 16
+	answers := make([]Input, len(reads))
+	slots := make(chan struct{}, concurrentReads)
+	var group sync.WaitGroup
+	for i := range reads {
+		slots <- struct{}{}
+		group.Add(1)
+		go func(read Read, answer *Input) {
+			defer func() { <-slots; group.Done() }()
 			data, err := client.Read(ctx, read)
-			if ctx.Err() != nil {
-				return nil, ctx.Err()
-			}
 			if err != nil {
 				data, _ = json.Marshal(map[string]any{"apiVersion": "v1", "kind": "Status", "code": statusCode(err), "message": err.Error()})
 			}
-			request.Live = append(request.Live, Input{Name: read.ID, Data: data})
-		}
+			*answer = Input{Name: read.ID, Data: data}
+		}(reads[i], &answers[i])
 	}
+	group.Wait()
+	return answers
 }
 
 // performWrites stops at the first write that fails.
