@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "graph/images.h"
+#include "resources/object_names.h"
 #include "resources/zookeeper_image.h"
 
 namespace pvg {
@@ -124,13 +125,21 @@ class Linter {
     }
   }
 
-  // Of the server: the first container. Sidecars are the user's.
+  // The checks of probes and volumes ignore sidecars. Operator mode lists ZooKeeper's sidecars before its server.
+  static std::size_t server_index(const Value& pod) {
+    const Value::List& containers = items(at(pod, "containers"));
+    for (std::size_t i = 0; i < containers.size(); ++i) {
+      if (containers[i].text_at("name") == names::kZookeeperContainer) return i;
+    }
+    return 0;
+  }
+
   void check_probes(const Value& pod) {
     if (items(at(pod, "containers")).empty()) return;
-    const Value& server = items(at(pod, "containers")).front();
+    const Value& server = items(at(pod, "containers"))[server_index(pod)];
     for (const char* probe : {"readinessProbe", "livenessProbe"}) {
       if (at(server, probe).is_null())
-        add("L03", std::string(kPod) + "containers[0]." + probe,
+        add("L03", std::string(kPod) + indexed("containers", server_index(pod)) + "." + probe,
             "container \"" + std::string(server.text_at("name")) + "\" has no " + probe);
     }
   }
@@ -174,12 +183,12 @@ class Linter {
     for (const Value& one : items(at(*object_, {"spec", "volumeClaimTemplates"}))) claims.insert(own_name(one));
     if (items(at(pod, "containers")).empty()) return;
     std::map<std::string_view, int> mounted;
-    for (const Value& mount : items(at(items(at(pod, "containers")).front(), "volumeMounts"))) {
+    for (const Value& mount : items(at(items(at(pod, "containers"))[server_index(pod)], "volumeMounts"))) {
       if (claims.contains(mount.text_at("name"))) ++mounted[mount.text_at("name")];
     }
     for (const auto& [claim, times] : mounted) {
       if (times > 1) {
-        add("L12", std::string(kPod) + "containers[0].volumeMounts",
+        add("L12", std::string(kPod) + indexed("containers", server_index(pod)) + ".volumeMounts",
             std::to_string(times) + " directories share one volume (volumeClaimTemplate \"" + std::string(claim) +
                 "\"), so they compete for its space and I/O");
       }
