@@ -229,12 +229,10 @@ void audit_architecture(const kube::PodSpec& pod, Findings& findings) {
   if (!rule) return;
   for (const auto& container : pod.containers) {
     const auto* ours = std::get_if<kube::Container>(&container);
-    const std::string repository =
-        parse_image(ours != nullptr ? ours->image : std::string(std::get<Value>(container).text_at("image"))).repository;
+    const ImageName name = parse_image(ours != nullptr ? ours->image : std::string(std::get<Value>(container).text_at("image")));
     for (const auto& [image, alternative] : kAmd64Images) {
-      if (!("/" + repository).ends_with(concat({"/", image}))) continue;
-      const bool is_on_docker_hub = repository == image || repository == concat({"docker.io/", image});
-      if (!is_on_docker_hub && findings.has_text("repository", repository)) continue;
+      if (!("/" + name.repository).ends_with(concat({"/", image}))) continue;
+      if (name.registry != "docker.io" && findings.has_text("repository", name.registry + "/" + name.repository)) continue;
       findings.warning(Code::unsupported_version, *rule,
                        concat({"this rule excludes amd64 nodes, but the image ", image,
                                " is built only for amd64, so its containers would fail with \"exec format error\""}),
