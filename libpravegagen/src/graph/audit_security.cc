@@ -1,8 +1,10 @@
 // audit_security: security contexts that the API server refuses, or with which no container starts.
+#include <algorithm>
 #include <array>
 #include <string>
 
 #include "graph/audit_pod.h"
+#include "resources/object_names.h"
 
 namespace pvg::detail {
 
@@ -71,6 +73,18 @@ const Value& context_of(const kube::OrUser<kube::Container>& container) {
   return ours != nullptr ? ours->security_context : at(std::get<Value>(container), "securityContext");
 }
 
+// The builder mounts /tmp before the overlays run, so only an overlay can cause this.
+void audit_writable_tmp(const Value& container, Findings& findings) {
+  if (at(container, {"securityContext", "readOnlyRootFilesystem"}) != Value(true)) return;
+  if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) return;
+  const auto is_tmp = [](const Value& mount) { return mount.text_at("mountPath") == "/tmp" || mount.text_at("mountPath") == "/tmp/"; };
+  if (std::ranges::any_of(items(at(container, "volumeMounts")), is_tmp)) return;
+  findings.warning(Code::refused_value, findings.path_to_key("readOnlyRootFilesystem"),
+                   "container \"" + std::string(container.text_at("name")) +
+                       "\" has a read-only root file system and no volume at /tmp, so the server can fail to start",
+                   "mount an emptyDir at /tmp; in hardened mode, enable spec.readOnlyRootFilesystem in the RenderConfig instead");
+}
+
 }  // namespace
 
 void audit_security(const kube::PodSpec& pod, Findings& findings) {
@@ -82,6 +96,7 @@ void audit_security(const kube::PodSpec& pod, Findings& findings) {
   }
   for (const auto* containers : {&pod.init_containers, &pod.containers}) {
     for (const auto& container : *containers) {
+      if (const auto* written = std::get_if<Value>(&container)) audit_writable_tmp(*written, findings);
       const Value& context = context_of(container);
       if (is_pod_ours && is_ours(context)) continue;
       audit_context(context, findings);

@@ -9,6 +9,7 @@
 #include "compare/object_shapes.h"
 #include "compare/own_job.h"
 #include "compare/workload_change.h"
+#include "model/placement.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "plan/guard_permits.h"
@@ -31,10 +32,6 @@ std::string script(const ClusterMetadata& metadata) {
   return shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)},
                                 {"__LEDGERS__", scripts::quoted(ledgers)},
                                 {"__SERVERS__", scripts::quoted(metadata.servers)}});
-}
-
-Value restricted_container() {
-  return Value::map({{"allowPrivilegeEscalation", false}, {"capabilities", Value::map({{"drop", Value::list({"ALL"})}})}});
 }
 
 std::string size_of(const ComparedObject& object, std::string_view path) {
@@ -242,11 +239,11 @@ ComparedObject metadata_job(const ClusterMetadata& metadata) {
   add_job_metadata(metadata.job_metadata, *member_at(job.tree, "spec.template"));
   // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
   Value& pod = *member_at(job.tree, "spec.template.spec");
-  if (at(pod, "securityContext").empty()) {
-    if (!metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);
-    Value& own = pod.find("containers")->items().front();
-    if (at(own, "securityContext").empty()) own.set("securityContext", restricted_container());
-  }
+  if (at(pod, "securityContext").empty() && !metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);
+  Value& context = placement::object_at(pod.find("containers")->items().front(), "securityContext");
+  context.erase("privileged");
+  context.set("allowPrivilegeEscalation", false);
+  context.set("capabilities", Value::map({{"drop", Value::list({"ALL"})}}));
   return job;
 }
 
