@@ -11,8 +11,11 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * What an administrator or a client may do to a cluster. disable|enable SERVERS NAMESPACE CONTAINER: what `pravega-admin bk disable|enable` does
- * to the log of a segment container. flood SERVERS COUNT: keeps so many requests waiting for ZooKeeper until it is ended.
+ * Causes faults for faults.py.
+ *
+ * <p>disable|enable SERVERS NAMESPACE CONTAINER: disables or enables the log of a segment container, like `pravega-admin bk disable|enable`.
+ *
+ * <p>flood SERVERS COUNT: keeps COUNT requests to ZooKeeper outstanding until the process is stopped.
  */
 public class Fault {
     public static void main(String[] args) throws Exception {
@@ -40,7 +43,7 @@ public class Fault {
                 } else {
                     log.disable();
                 }
-            } catch (Exception e) { // the container still writes to it
+            } catch (Exception e) { // The container is still writing to the log.
                 if (i == 10) {
                     throw e;
                 }
@@ -52,11 +55,11 @@ public class Fault {
 
     private static void flood(String servers, int count) throws Exception {
         ZooKeeper zk = new ZooKeeper(servers, 60_000, event -> { });
-        Semaphore places = new Semaphore(count);
+        Semaphore permits = new Semaphore(count);
         zk.create("/flood", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         while (true) {
-            places.acquire();
-            zk.setData("/flood", new byte[10], -1, (code, path, context, stat) -> places.release(), null);
+            permits.acquire();
+            zk.setData("/flood", new byte[10], -1, (code, path, context, stat) -> permits.release(), null);
         }
     }
 }
