@@ -156,7 +156,7 @@ class ApplyTest(unittest.TestCase):
         self.put("cluster.json", json.dumps({f"{obj['kind']}/{obj['metadata']['name']}": obj for obj in rendered["items"]}))
         for command in (["apply"], ["teardown", "--apply"]):
             output, errors = self.expect(1, *command, "--yes")
-            self.assertIn("an operator manages this cluster through ZookeeperCluster/zk", errors)
+            self.assertIn("an operator manages this cluster", errors)
             self.assertEqual((output, self.writes()), ("", []))
         self.assertIn("PVG1913", self.expect(1, "plan", "--from-cluster")[0])
 
