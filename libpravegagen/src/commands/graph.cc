@@ -19,9 +19,9 @@ topology::Topology topology_of(Run& run, const Stacks& stacks) {
 
 }  // namespace
 
-std::string page_of(Run& run, const std::string& markup) {
+std::string page_of(Run& run, const topology::ReviewedPlan& plan) {
   const Stacks stacks = stacks_of(run);
-  return topology::html_of(topology_of(run, stacks), stacks, markup);
+  return topology::plan_page(plan, topology_of(run, stacks), stacks);
 }
 
 CompileResult draw_topology(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
@@ -29,12 +29,10 @@ CompileResult draw_topology(const std::vector<Source>& sources, const CompileOpt
   Run run = compiled(sources, options, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  if (format == OutputFormat::html) {
-    result.output = page_of(run, {});
-    return result;
-  }
-  const topology::Topology topology = topology_of(run, stacks_of(run));
+  const Stacks stacks = stacks_of(run);
+  const topology::Topology topology = topology_of(run, stacks);
   switch (format) {
+    case OutputFormat::html: result.output = topology::html_of(topology, stacks, {}); break;
     case OutputFormat::dot: result.output = topology::dot_of(topology); break;
     case OutputFormat::mermaid: result.output = topology::mermaid_of(topology); break;
     case OutputFormat::svg: result.output = topology::svg_of(topology); break;

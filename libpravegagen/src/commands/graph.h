@@ -1,13 +1,13 @@
-// The page of a run, for commands that have more to show on it.
+// The plan page, which includes the diagram of a run.
 #pragma once
 
 #include <string>
 
 #include "commands/compile.h"
+#include "topology/plan_page.h"
 
 namespace pvg {
 
-// What draw_topology() draws as HTML, with this markup below the drawing.
-[[nodiscard]] std::string page_of(Run& run, const std::string& markup);
+[[nodiscard]] std::string page_of(Run& run, const topology::ReviewedPlan& plan);
 
 }  // namespace pvg

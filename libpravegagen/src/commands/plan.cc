@@ -26,7 +26,6 @@
 #include "program/defaults.h"
 #include "program/kinds.h"
 #include "resources/spec_access.h"
-#include "topology/change_page.h"
 
 namespace pvg {
 
@@ -251,7 +250,11 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   if (format == OutputFormat::html) {
-    result.output = page_of(now, topology::stages_html(stages) + topology::differences_html(plan.differences));
+    // In a plan that is not blocked, every data loss was acknowledged. The loss that --replace risks is not among the findings.
+    const auto accepts_lost_entries = [](const std::string& key) { return key.starts_with(code_text(Code::last_replica)); };
+    const bool loses_data = std::ranges::count(plan.findings, change::Verdict::data_loss, &change::Finding::verdict) > 0 ||
+                            (!options.replace.empty() && std::ranges::any_of(options.accepted, accepts_lost_entries));
+    result.output = page_of(now, {stages, plan.differences, result.diagnostics, sources, loses_data});
   } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {

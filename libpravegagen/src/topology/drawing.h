@@ -15,7 +15,15 @@ namespace pvg::topology {
 [[nodiscard]] std::string dot_of(const Topology& topology);
 [[nodiscard]] std::string mermaid_of(const Topology& topology);
 [[nodiscard]] std::string svg_of(const Topology& topology);
-// `markup` stands below the picture.
-[[nodiscard]] std::string html_of(const Topology& topology, const std::vector<survival::NamedStack>& stacks, std::string_view markup);
+// The diagram for a page. On a narrow screen, it is replaced by its cards in one column.
+[[nodiscard]] std::string diagram_html(const Topology& topology);
+
+// The markup that comes before the diagram, with its style sheet. Without markup, the page starts with the name of the deployment.
+struct PageOpening {
+  std::string title;  // The start of the window title.
+  std::string_view style;
+  std::string markup;
+};
+[[nodiscard]] std::string html_of(const Topology& topology, const std::vector<survival::NamedStack>& stacks, const PageOpening& opening);
 
 }  // namespace pvg::topology

@@ -1,4 +1,4 @@
-#include <algorithm>
+#include <array>
 #include <string>
 
 #include "survival/survival_text.h"
@@ -11,17 +11,22 @@ namespace {
 
 constexpr std::string_view kPageStyle = R"(
 body { margin: 0; background: var(--ground); color: var(--ink); font: 16px/1.5 system-ui, "DejaVu Sans", sans-serif; }
-main { max-width: 80rem; margin: 0 auto; padding: 1.5rem; }
-h1 { font-size: 1.6rem; margin: 0; } h2 { font-size: 1.2rem; margin: 2.5rem 0 .5rem; }
+main { max-width: 80rem; margin: 0 auto; padding: 1.5rem; overflow-wrap: anywhere; }
+h1 { font-size: 1.6rem; line-height: 1.25; margin: 0; } h2 { font-size: 1.2rem; margin: 2rem 0 .5rem; }
 p { color: var(--soft); margin: .25rem 0 1rem; max-width: 60rem; }
-.wide { overflow-x: auto; } .wide:focus-visible, .part:focus-visible { outline: 3px solid var(--segmentStore); outline-offset: 2px; }
-.wide svg { display: block; margin: 0 auto; }
-table { border-collapse: collapse; width: 100%; } caption { text-align: left; font-weight: 600; padding: .5rem 0; }
-th, td { text-align: left; vertical-align: top; padding: .4rem .8rem .4rem 0; border-bottom: 1px solid var(--card); }
+.diagram { overflow-x: auto; } .cards { display: none; } svg.topology { display: block; margin: 0 auto; max-width: 100%; height: auto; }
+.part:focus-visible { outline: 3px solid var(--segmentStore); outline-offset: 2px; }
+table { border-collapse: collapse; width: 100%; overflow-wrap: break-word; } caption { text-align: left; font-weight: 600; padding: .5rem 0; }
+th, td { text-align: left; vertical-align: top; padding: .4rem .8rem .4rem 0; } tr { border-bottom: 1px solid var(--card); }
 thead th { color: var(--soft); font-size: .85rem; }
-.good { color: var(--zookeeper); } .fair { color: var(--bookie); } .bad { color: #c62828; font-weight: 600; }
-@media (prefers-color-scheme: dark) { .bad { color: #ff8a80; } }
-summary { cursor: pointer; } pre { overflow-x: auto; font-size: .85rem; margin: .3rem 0 .8rem; } li { margin: .5rem 0; } details ul { margin: .3rem 0; padding-left: 1.2rem; color: var(--soft); font-size: .9rem; }
+.good { color: var(--zookeeper); } .fair { color: var(--bookie); } .bad { color: var(--red); font-weight: 600; }
+:root { --red: #c62828; } @media (prefers-color-scheme: dark) { :root { --red: #ff8a80; } }
+summary { cursor: pointer; } td ul { margin: .3rem 0; padding-left: 1.2rem; color: var(--soft); font-size: .9rem; } li { margin: .5rem 0; }
+@media (max-width: 50rem) {
+  body { font-size: 15px; } main { padding: .75rem; } h1 { font-size: 1.3rem; } h2 { margin-top: 1.25rem; }
+  .diagram, .hover, thead { display: none; } .cards, table, caption, tbody, tr, th { display: block; } tr { padding: .5rem 0; border-color: var(--line); }
+  td { display: flex; gap: 1rem; justify-content: space-between; padding: 0; text-align: right; } th { padding: 0; } td details { text-align: left; }
+  td[data-column]::before { content: attr(data-column); flex: none; color: var(--soft); font-weight: 400; } }
 .asked .link, .asked .part { opacity: .25; } .asked .near { opacity: 1; } .asked .link.near path { stroke: var(--ink); stroke-width: 2.5; }
 @media (prefers-reduced-motion: no-preference) { .link, .part { transition: opacity .15s; } }
 )";
@@ -52,14 +57,22 @@ for (const part of parts) {
 document.addEventListener('keydown', (event) => { if (event.key === 'Escape') document.activeElement.blur(); });
 )";
 
-std::string tagged(std::string_view tag, std::string_view content) {
-  return "<" + std::string(tag) + ">" + std::string(content) + "</" + std::string(tag.substr(0, tag.find(' '))) + ">";
+// A narrow screen shows each cell on its own line, with the title of its column.
+std::string labeled_cell(std::string_view column, std::string_view style, std::string_view text) {
+  return tagged("td data-column=\"" + std::string(column) + "\" class=\"" + std::string(style) + "\"", escaped(text));
 }
 
-std::string answer(std::string_view text) {
+std::string answer(std::string_view column, std::string_view text) {
   const bool is_good = text == "yes" || text == "kept";
   const bool is_bad = text == "no" || text == "may be lost";
-  return tagged(is_good ? "td class=\"good\"" : is_bad ? "td class=\"bad\"" : "td class=\"fair\"", escaped(text));
+  return labeled_cell(column, is_good ? "good" : is_bad ? "bad" : "fair", text);
+}
+
+template <std::size_t N>
+std::string table_head(const std::array<const char*, N>& columns) {
+  std::string out;
+  for (const char* column : columns) out += tagged("th scope=\"col\"", column);
+  return "<thead><tr>" + out + "</tr></thead>\n";
 }
 
 std::string arithmetic(const Value& loss) {
@@ -71,37 +84,36 @@ std::string arithmetic(const Value& loss) {
 std::string name_of(const survival::NamedStack& stack) { return (stack.namespace_.empty() ? "" : stack.namespace_ + "/") + stack.name; }
 
 std::string losses(const survival::NamedStack& stack) {
+  constexpr std::array kColumns = {"Failure of",
+                                   "Writes continue",
+                                   "Reads continue",
+                                   "Segment store failover",
+                                   "Data after a temporary failure",
+                                   "Data after a permanent loss",
+                                   "Details"};
   std::string rows;
   for (const survival::Row& row : survival::judge_all(stack.stack)) {
     const Value loss = survival::value_of(row);
-    const Value& down = *loss.find("down");
-    rows += "<tr>" + tagged("th scope=\"row\"", escaped(survival::loss_text(row.lost, row.count))) + answer(down.text_at("writes")) +
-            answer(down.text_at("reads")) + answer(down.text_at("takeOver")) + answer(down.text_at("data")) +
-            answer(loss.find("lostForGood")->text_at("data")) + tagged("td", arithmetic(loss)) + "</tr>\n";
+    rows += "<tr>" + tagged("th scope=\"row\"", escaped(survival::loss_text(row.lost, row.count)));
+    std::size_t column = 1;
+    for (const char* key : {"writes", "reads", "takeOver", "data"}) rows += answer(kColumns[column++], loss.find("down")->text_at(key));
+    rows += answer(kColumns[column], loss.find("lostForGood")->text_at("data")) + tagged("td", arithmetic(loss)) + "</tr>\n";
   }
-  const std::string name = name_of(stack);
-  std::string head;
-  for (const char* title : {"Failure of", "Writes continue", "Reads continue", "Segment store failover", "Data after a temporary failure",
-                            "Data after a permanent loss", "Details"}) {
-    head += tagged("th scope=\"col\"", title);
-  }
-  return "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"Fault tolerance of " + escaped(name) + "\"><table><caption>" +
-         escaped(name) + "</caption><thead><tr>" + head + "</tr></thead><tbody>\n" + rows + "</tbody></table></div>\n";
+  return tagged("table", tagged("caption", escaped(name_of(stack))) + table_head(kColumns) + tagged("tbody", rows)) + "\n";
 }
 
 std::string connections(const Topology& topology) {
+  constexpr std::array kColumns = {"From", "To", "Ports"};
   const auto name = [&](std::size_t index) {
     const Part& part = topology.parts[index];
-    return escaped(part.title + (part.name.empty() ? "" : " " + part.name));
+    return part.title + (part.name.empty() ? "" : " " + part.name);
   };
   std::string rows;
   for (const Link& link : topology.links) {
-    rows += "<tr>" + tagged("td", name(link.from)) + tagged("td", name(link.to)) + tagged("td", escaped(link.ports)) + "</tr>\n";
+    rows += "<tr>" + labeled_cell(kColumns[0], {}, name(link.from)) + labeled_cell(kColumns[1], {}, name(link.to)) +
+            labeled_cell(kColumns[2], {}, link.ports) + "</tr>\n";
   }
-  return "<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"Connections\"><table><thead><tr><th "
-         "scope=\"col\">From</th><th scope=\"col\">To</th><th scope=\"col\">Ports</th></tr></thead>"
-         "<tbody>\n" +
-         rows + "</tbody></table></div>\n";
+  return tagged("table", table_head(kColumns) + tagged("tbody", rows)) + "\n";
 }
 
 std::string title(const std::vector<survival::NamedStack>& stacks) {
@@ -121,19 +133,19 @@ std::string counts(const Topology& topology) {
 
 }  // namespace
 
-std::string html_of(const Topology& topology, const std::vector<survival::NamedStack>& stacks, std::string_view markup) {
+std::string html_of(const Topology& topology, const std::vector<survival::NamedStack>& stacks, const PageOpening& opening) {
   std::string out =
       "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
       "script-src "
       "'unsafe-inline'; img-src data:\">\n<link rel=\"icon\" href=\"data:,\">\n<title>" +
-      title(stacks) + "</title>\n<style>" + std::string(kPageStyle) + "</style>\n</head>\n<body>\n<main>\n<h1>" + title(stacks) +
-      "</h1>\n<p>" + counts(topology) +
-      " Components with a dashed border are not defined by the input. Hover over a component, or select it with the Tab key, to highlight "
-      "its connections.</p>\n<div class=\"wide\">\n" +
-      svg_of(topology) + "</div>\n";
-  out += markup;
+      opening.title + title(stacks) + "</title>\n" + tagged("style", std::string(kPageStyle).append(opening.style)) +
+      "\n</head>\n<body>\n<main>\n" + opening.markup + tagged(opening.markup.empty() ? "h1" : "h2", title(stacks)) + "\n<p>" +
+      counts(topology) +
+      " Components with a dashed border are not defined by the input. <span class=\"hover\">Hover over a component, or select it with the "
+      "Tab key, to highlight its connections.</span></p>\n" +
+      diagram_html(topology);
   if (!stacks.empty()) {
     out +=
         "<h2>Fault tolerance</h2>\n<p>Each row shows the worst case that the scheduling constraints allow. \"pauses\" means that service "

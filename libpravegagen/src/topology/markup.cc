@@ -19,6 +19,10 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
+std::string tagged(std::string_view tag, std::string_view content) {
+  return std::string("<").append(tag).append(">").append(content).append("</").append(tag.substr(0, tag.find(' '))).append(">");
+}
+
 // Colours that are told apart by people who see few of them, and which have contrast enough for text on both grounds.
 const std::string_view kStyle = R"(
 :root { color-scheme: light dark; --ground: #ffffff; --ink: #1a2230; --soft: #566273; --card: #f6f8fb; --chip: #ffffff; --line: #8793a5;

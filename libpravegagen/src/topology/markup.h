@@ -10,6 +10,9 @@ namespace pvg::topology {
 // shown as messages show it.
 [[nodiscard]] std::string escaped(std::string_view text);
 
+// Wraps markup in an element. `tag` can include attributes.
+[[nodiscard]] std::string tagged(std::string_view tag, std::string_view content);
+
 extern const std::string_view kStyle;
 
 }  // namespace pvg::topology

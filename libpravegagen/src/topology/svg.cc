@@ -43,11 +43,13 @@ std::string link_text(const Link& link, const Route& route) {
 std::string card_text(const Part& part, const Card& card, std::size_t index) {
   const std::string role(role_name(part.role));
   const std::string title = part.title + (part.name.empty() ? "" : " " + part.name);
-  std::string out = "<g class=\"part " + role + (part.workload.empty() ? " outside" : "") + "\" data-part=\"" + std::to_string(index) +
-                    "\" tabindex=\"0\" role=\"group\" aria-label=\"" + escaped(title) + "\">";
+  std::string out = "<g class=\"part " + role + (part.workload.empty() ? " outside" : "") + (part.is_changed ? " changed" : "") +
+                    "\" data-part=\"" + std::to_string(index) + "\" tabindex=\"0\" role=\"group\" aria-label=\"" + escaped(title) +
+                    (part.is_changed ? ", changed" : "") + "\">";
   out += box("card", card.x, card.y, card.width, card.height, 10) + "\n";
   const double left = card.x + kCardPadding;
   const double right = card.x + card.width - kCardPadding;
+  if (part.is_changed) out += box("mark", left, card.y - 11, 76, 19, 9.5) + text("mark", left + 38, card.y + 2.5, "changed");
   for (const CardLine& line : card.lines) {
     const double y = card.y + line.y;
     const bool is_pod = line.style == "pod";
@@ -59,10 +61,7 @@ std::string card_text(const Part& part, const Card& card, std::size_t index) {
   return out + "</g>\n";
 }
 
-}  // namespace
-
-std::string svg_of(const Topology& topology) {
-  const Layout layout = layout_of(topology);
+std::string diagram_svg(const Topology& topology, const Layout& layout) {
   const std::string size = number(layout.width) + " " + number(layout.height);
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"topology\" viewBox=\"0 0 " + size + "\" width=\"" +
                     number(layout.width) + "\" height=\"" + number(layout.height) + "\">\n<title>Pravega deployment</title>\n<style>" +
@@ -74,6 +73,23 @@ std::string svg_of(const Topology& topology) {
   // Above the cards, so that no port is hidden.
   for (std::size_t i = 0; i < topology.links.size(); ++i) out += link_text(topology.links[i], layout.routes[i]);
   return out + "</svg>\n";
+}
+
+}  // namespace
+
+std::string svg_of(const Topology& topology) { return diagram_svg(topology, layout_of(topology)); }
+
+std::string diagram_html(const Topology& topology) {
+  const Layout layout = layout_of(topology);
+  // The diagram shrinks with the window, but only while its text is legible. Below that size, it scrolls.
+  std::string out = "<div class=\"diagram\"><div style=\"min-width: " + number(layout.width * 0.6) + "px\">\n" +
+                    diagram_svg(topology, layout) + "</div></div>\n<div class=\"cards\">\n";
+  for (std::size_t i = 0; i < topology.parts.size(); ++i) {
+    const Card& card = layout.cards[i];
+    out += "<svg class=\"topology\" viewBox=\"" + point({card.x - 4, card.y - 14}) + " " + point({card.width + 8, card.height + 20}) +
+           "\" width=\"" + number(card.width + 8) + "\">" + card_text(topology.parts[i], card, i) + "</svg>\n";
+  }
+  return out + "</div>\n";
 }
 
 }  // namespace pvg::topology

@@ -48,6 +48,7 @@ struct Part {
   std::vector<Pod> pods;
   std::vector<Volume> volumes;  // of each pod
   std::vector<Service> services;
+  bool is_changed = false;  // Only the plan page sets this.
 };
 
 // Indexes into the parts.

@@ -1,0 +1,66 @@
+#include "topology/changed_parts.h"
+
+#include <map>
+#include <string>
+
+#include "compare/live_objects.h"
+#include "compare/object_shapes.h"
+
+namespace pvg::topology {
+
+namespace {
+
+// Returns the component in the form of role_name(), or a text that matches no part.
+std::string_view component_of_object(const ComparedObject& object, std::string_view resource_kind) {
+  if (object.node != nullptr) return component_text(object.node->component);
+  if (resource_kind == "ZookeeperCluster") return role_name(Role::zookeeper);
+  if (resource_kind == "BookkeeperCluster") return role_name(Role::bookie);
+  const Value* labels = member_at(object.tree, "metadata.labels");
+  const std::string_view label = labels == nullptr ? std::string_view() : labels->text_at("component");
+  if (label == "pravega-controller") return role_name(Role::controller);
+  return label == "pravega-segmentstore" ? role_name(Role::segment_store) : std::string_view();
+}
+
+std::string part_key(std::string_view component, std::string_view namespace_, std::string_view name) {
+  return std::string(component).append(" ").append(namespace_).append(namespace_.empty() ? "" : "/").append(name);
+}
+
+}  // namespace
+
+void mark_changed_parts(const Stages& stages, const std::vector<ObjectDifference>& differences, Topology& topology) {
+  std::map<std::string, std::size_t> by_resource;
+  std::map<std::string, std::size_t> by_pod_or_workload;
+  for (std::size_t i = 0; i < topology.parts.size(); ++i) {
+    const Part& part = topology.parts[i];
+    if (part.workload.empty()) continue;
+    const std::string_view component = role_name(part.role);
+    by_resource[part_key(component, {}, part.name)] = i;
+    const std::size_t slash = part.name.find('/');
+    const std::string namespace_ = part.name.substr(0, slash == std::string::npos ? 0 : slash);
+    for (const Pod& pod : part.pods) {
+      by_pod_or_workload[part_key(component, namespace_, pod.name)] = i;
+      by_pod_or_workload[part_key(component, namespace_, pod.name.substr(0, pod.name.rfind('-')))] = i;
+    }
+  }
+  for (const Link& link : topology.links) {
+    if (topology.parts[link.to].role != Role::storage) continue;
+    by_resource[part_key(role_name(Role::storage), {}, topology.parts[link.from].name)] = link.to;
+  }
+
+  const auto mark = [&](const std::map<std::string, std::size_t>& index, const std::string& key) {
+    if (const auto found = index.find(key); found != index.end()) topology.parts[found->second].is_changed = true;
+  };
+  for (const ObjectDifference& difference : differences) {
+    const ClusterName resource = cluster_of(difference.object);
+    mark(by_resource, part_key(component_of_object(difference.object, resource.kind), resource.namespace_, resource.name));
+  }
+  for (const Stage& stage : stages.stages) {
+    for (const auto* actions : {&stage.actions, &stage.gates}) {
+      for (const Action& action : *actions) {
+        mark(by_pod_or_workload, part_key(stage.component, action.step.namespace_, action.step.name));
+      }
+    }
+  }
+}
+
+}  // namespace pvg::topology
