@@ -9,6 +9,9 @@ use_node_tools() {
   # Tests that run in parallel take turns.
   (
     flock 9
+    playground=$home/bindings/js/playground
+    [[ $playground/node_modules/.package-lock.json -nt $playground/package-lock.json ]] ||
+      (cd -- "$playground" && npm ci --ignore-scripts --no-audit --no-fund --silent >&2) || exit 1
     [[ $installed -nt $home/package.json ]] ||
       { cd -- "$home" && npm install --no-package-lock --ignore-scripts --no-audit --no-fund --silent >&2 && touch -- "$installed"; }
   ) 9<"$home/package.json" || return 1

@@ -1,81 +1,141 @@
-// The page that scripts/site made, from its folder, in Chromium. With SHOTS=FOLDER it leaves pictures there.
+// Tests the playground that scripts/site built. Chromium opens it from its directory, without a network.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { after, before, test } from "node:test";
-import { chromium } from "playwright-core";
+import { test } from "node:test";
+import { assertFits, browser, openOffline, saveScreenshot, screens } from "../../../tests/support/browser.js";
 
-const address = new URL("../../../build/site/playground.html", import.meta.url).href;
-/** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => {
-  const executablePath = execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim();
-  browser = await chromium.launch({ executablePath, args: ["--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"] });
-});
-after(() => browser.close());
+const address = new URL("../../../build/site/playground.html", import.meta.url);
+const ensemble = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk}\n";
 
-/** @param {import("playwright-core").BrowserContextOptions} [options] */
-async function open(options, link = address) {
-  const context = await browser.newContext(options);
-  context.setDefaultTimeout(120_000);
-  const page = await context.newPage();
-  /** @type {string[]} */
-  const wrong = [];
-  page.on("pageerror", (problem) => wrong.push(String(problem)));
-  page.on("console", (message) => message.type() === "error" && wrong.push(message.text()));
-  page.on("request", (request) => /^(file|data|blob):/.test(request.url()) || wrong.push(request.url()));
-  await page.goto(link);
-  await page.waitForSelector("#workbench details");
-  return { page, wrong };
+async function open(t, fragment = "", screen = undefined) {
+  const page = await openOffline(t, `${address}${fragment}`, screen);
+  await page.waitForSelector("#workbench [aria-pressed]");
+  return page;
 }
 
-test("a resource comes to objects, a picture and what they need", async () => {
-  const { page, wrong } = await open();
+async function replaceText(page, side, text) {
+  await page.click(`#workbench .${side} .cm-content`);
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.insertText(text);
+}
+
+const planOf = (page) => page.frameLocator("#workbench iframe").locator("main");
+const reopen = async (t, page, parameter) => {
+  await page.waitForFunction((part) => location.hash.includes(part), parameter);
+  return open(t, new URL(page.url()).hash);
+};
+
+test("an example shows its manifests, diagram and totals, with highlighted YAML", async (t) => {
+  const page = await open(t);
   assert.match(await page.innerText("#workbench .result b"), /^\d\d objects$/);
   assert.match(await page.innerText("#workbench dl"), /nodes\s+4/);
-  assert(await page.evaluate(() => /** @type {HTMLImageElement} */ (document.querySelector("#workbench img")).naturalWidth > 500));
+  await page.waitForFunction(() => document.querySelector("#workbench .picture img").naturalWidth > 500);
+  const colors = await page.locator(".after .cm-line, .after .cm-line span").evaluateAll((all) => all.map((one) => getComputedStyle(one).color));
+  assert(new Set(colors).size >= 3, "keys, values and comments have different colors");
   await page.click("#workbench summary:has-text('StatefulSet')");
-  assert.match(await page.innerText("#workbench details[open] pre"), /kind: StatefulSet/);
-  await page.selectOption("#workbench select", "Three zones");
-  await page.waitForFunction(() => document.querySelector("#workbench dl")?.textContent?.includes("nodes6"));
-  assert.deepEqual(wrong, []);
+  assert.match(await page.innerText("#workbench details[open] .cm-content"), /kind: StatefulSet/);
+  await page.selectOption("#workbench .example", "Three zones");
+  assert.match(await page.innerText("#workbench dl"), /nodes\s+6/);
 });
 
-test("a mistake is shown at its line, and a link carries the text", async () => {
-  const { page, wrong } = await open();
-  const text = (await page.inputValue("#workbench textarea")).replace("replicas: 3 ", "replicas: three # ä");
-  const line = text.slice(0, text.indexOf("replicas: three")).split("\n").length;
-  await page.fill("#workbench textarea", text);
-  await page.waitForSelector("#workbench .messages .error");
-  assert.match(await page.innerText("#workbench .messages .error"), new RegExp(`^line ${line} spec.replicas: .*PVG1203`));
-  assert.equal(await page.evaluate(() => [...document.querySelectorAll("#workbench ol li")].findIndex((one) => one.className === "error")), line - 1);
-  await page.waitForFunction(() => location.hash.length > 100);
-  const other = await browser.newPage();
-  await other.goto(page.url());
-  await other.waitForSelector("#workbench .messages .error");
-  assert.equal(await other.inputValue("#workbench textarea"), text);
-  assert.deepEqual(wrong, []);
+test("every example is valid, and every plan example has a change", async (t) => {
+  const page = await open(t);
+  const verdicts = { "Plan: scale out": /Scale the bookies[^]*Scale the segment stores/, "Plan: upgrade": /Upgrade the/, "Plan: blocked change": /data loss/ };
+  for (const name of await page.locator("#workbench .example option:not([hidden])").allTextContents()) {
+    await page.selectOption("#workbench .example", name);
+    assert.equal(await page.locator("#workbench .messages .error").count(), 0, name);
+    if (name.startsWith("Plan")) assert.match(await planOf(page).innerText(), verdicts[name]);
+  }
+  assert.match(await page.locator(".after .cm-lintRange-error").first().innerText(), /another-claim|claimName/);
 });
 
-test("a damaged link is told of", async () => {
-  const { page } = await open({}, `${address}#abc`);
-  assert.match(await page.inputValue("#workbench textarea"), /^# This link is incomplete or corrupted/);
+test("an error is underlined in place, and its message leads to it", async (t) => {
+  const page = await open(t);
+  await replaceText(page, "after", `${ensemble}spec: {labels: {a: "😀"}, replicas: three}\n`);
+  const message = page.locator("#workbench .messages .error", { hasText: "PVG1203" });
+  assert.match(await message.innerText(), /^line 4 spec.replicas: /);
+  const underlined = page.locator(".after .cm-lintRange-error").last();
+  assert.equal(await underlined.innerText(), "three");
+  await underlined.hover();
+  assert.match(await page.innerText(".cm-tooltip-lint"), /PVG1203/);
+  await message.locator("button").click();
+  // The manual uses the keys s, f, p and n as shortcuts, but not in the editor.
+  await page.keyboard.type("sfpn");
+  assert.match(await page.innerText(".after .cm-content"), /replicas: sfpnthree/);
 });
 
-for (const [name, options] of Object.entries({
-  wide: { viewport: { width: 1400, height: 900 } },
-  dark: { viewport: { width: 1400, height: 900 }, colorScheme: /** @type {const} */ ("dark") },
-  narrow: { viewport: { width: 390, height: 844 } },
-})) {
-  test(`nothing sticks out: ${name}`, async () => {
-    const { page } = await open(options);
-    assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-    await page.fill("#workbench textarea", `${await page.inputValue("#workbench textarea")}\n  replica: 3`);
+test("the mode switch changes the manifests, and a link keeps it", async (t) => {
+  const page = await open(t);
+  const hardened = await page.innerText("#workbench .objects");
+  await page.selectOption("#workbench .after select", "operator");
+  const operator = await page.innerText("#workbench .objects");
+  assert.match(hardened, /ServiceAccount/);
+  assert.doesNotMatch(operator, /ServiceAccount/);
+  assert.equal(await (await reopen(t, page, "mode=operator")).innerText("#workbench .objects"), operator);
+});
+
+test("the plan view compares two inputs, and a link keeps both", async (t) => {
+  const page = await open(t);
+  await page.click("#workbench .compare");
+  assert.match(await planOf(page).innerText(), /No changes are needed/);
+  await replaceText(page, "before", `${ensemble}spec:\n  replicas: 3\n`);
+  await replaceText(page, "after", `${ensemble}spec:\n  replicas: 5\n`);
+  await planOf(page).getByText("from 3 to").first().waitFor();
+  await page.selectOption("#workbench .before select", "hardened");
+  const other = await reopen(t, page, "old-mode=hardened");
+  assert.equal(await planOf(other).innerText(), await planOf(page).innerText());
+  assert.deepEqual(await other.locator(".cm-line.removed, .cm-line.added").allInnerTexts(), ["  replicas: 3", "  replicas: 5"]);
+  await replaceText(page, "before", `${ensemble}spec: {replicas: three}\n`);
+  assert.match(await page.innerText("#workbench .messages .error"), /^before, line 4/);
+  assert.equal(await page.innerText(".before .cm-lintRange-error"), "three");
+});
+
+test("a link in the released format opens, and a link to one input still has that format", async (t) => {
+  const page = await open(t, "#NcoxDkAwFAbgvad4iZ1Yu7qDwfZL_9CgbV7LQNzGTVzM5Ju_St7HIPmemn0MVs4YFzJR66Q4OKH2sTnakQWtWXxwVoa_dOueC9VsLHAosHIFbLSSZyjdbT4");
+  assert.match(await page.innerText(".after .cm-content"), /^# ä\n/);
+  assert.match(await page.innerText("#workbench .objects"), /StatefulSet shared/);
+  await replaceText(page, "after", ensemble);
+  await page.waitForFunction((previous) => location.href !== previous, page.url());
+  assert.match(new URL(page.url()).hash, /^#[\w-]+$/);
+});
+
+test("a damaged link is reported", async (t) => {
+  for (const fragment of ["#abc", "#before=abc"]) {
+    assert.match(await (await open(t, fragment)).innerText(".after .cm-content"), /^# This link is incomplete or corrupted/);
+  }
+});
+
+for (const [size, screen] of Object.entries(screens)) {
+  test(`nothing is cut off at ${size}`, async (t) => {
+    const page = await open(t, "", screen);
+    await page.click("#workbench summary:has-text('StatefulSet')");
+    await page.evaluate(() => scrollTo(0, 0));
+    await assertFits(page.locator("#workbench"));
+    await saveScreenshot(page, `playground-${size}`);
+    await replaceText(page, "after", `${ensemble}spec:\n  replica: 3 # ${"long ".repeat(40)}\n`);
     await page.waitForSelector("#workbench .messages .error");
-    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${name}.png`, fullPage: name === "narrow" });
+    await page.hover(".after .cm-lintRange-error");
+    await page.waitForSelector(".cm-tooltip-lint");
+    await saveScreenshot(page, `playground-error-${size}`);
+    await page.selectOption("#workbench .example", "Plan: scale out");
+    await page.waitForFunction(() => {
+      const frame = document.querySelector("#workbench iframe");
+      return frame.clientHeight >= frame.contentDocument.body.offsetHeight;
+    });
+    await assertFits(page.locator("#workbench"));
+    await assertFits(planOf(page));
+    await saveScreenshot(page, `playground-plan-${size}`);
   });
 }
+
+test("the bundle contains the license of every package that it uses", async () => {
+  const bundle = await readFile(new URL("playground.js", address), "utf8");
+  const { packages } = JSON.parse(await readFile(new URL("package-lock.json", import.meta.url), "utf8"));
+  for (const path of Object.keys(packages).filter(Boolean)) {
+    assert(bundle.includes((await readFile(new URL(`${path}/LICENSE`, import.meta.url), "utf8")).trimEnd()), path);
+  }
+});
 
 test("the package runs in a browser as it is", async () => {
   const server = createServer(async ({ url = "" }, response) => {

@@ -1,4 +1,4 @@
-// The page docs/playground.md: resources on one side, on the other what they come to. It holds the compiler and the examples, and sends nothing.
+// The page docs/playground.md. The bundle contains the compiler and the examples, so the page makes no network requests.
 import compiler from "../../../go/pravegagen.wasm";
 import amazon from "../../../examples/gallery/amazon.yaml";
 import development from "../../../examples/gallery/development.yaml";
@@ -6,146 +6,187 @@ import monitoring from "../../../examples/gallery/monitoring.yaml";
 import threeZones from "../../../examples/gallery/three-zones.yaml";
 import tls from "../../../examples/gallery/tls.yaml";
 import quickstart from "../../../examples/quickstart.yaml";
-import { type Call, type Diagnostic, InvalidInput, load, type ObjectInfo, type Summary } from "../index.js";
-import { textOf, wordOf } from "./link.ts";
+import { type Call, type Diagnostic, InvalidInput, load } from "../index.js";
+import { Editor } from "./editor.ts";
+import { fragmentOf, parseMode, type State, stateOf } from "./link.ts";
 import style from "./playground.css";
+import { make, messageItem, showObjects, showPlan, showSummary } from "./results.ts";
 
-const examples: Record<string, string> = {
-  Quickstart: quickstart, "Single node": development, "Three zones": threeZones, "AWS with S3": amazon, "TLS": tls, "Monitoring": monitoring,
+const examples: Record<string, State> = {
+  Quickstart: { text: quickstart },
+  "Single node": { text: development },
+  "Three zones": { text: threeZones },
+  "AWS with S3": { text: amazon },
+  TLS: { text: tls },
+  Monitoring: { text: monitoring },
+  "Plan: scale out": { before: quickstart, text: quickstart.replace("replicas: 4", "replicas: 5").replace("StoreReplicas: 3", "StoreReplicas: 4") },
+  "Plan: upgrade": { before: quickstart.replace(/version: [\d.]+/, "version: 0.12.0"), text: quickstart },
+  "Plan: blocked change": { before: quickstart, text: quickstart.replace("claimName: pravega-tier2", "claimName: another-claim") },
 };
+
 const page = document.getElementById("workbench")!;
+const modes = `<option value="hardened">hardened</option><option value="operator">operator</option>`;
 page.innerHTML = `
-  <section class="source">
-    <header><select aria-label="Example"></select><button class="share">Copy link</button></header>
-    <div class="editor"><ol aria-hidden="true"></ol><textarea aria-label="Custom resources" wrap="off" spellcheck="false" autocapitalize="off"></textarea></div>
+  <header class="toolbar">
+    <div class="views" role="group" aria-label="View"><button class="render">Manifests</button><button class="compare">Plan a change</button></div>
+    <select class="example" aria-label="Example"><option value="" hidden>Examples</option></select>
+    <button class="share">Copy link</button>
+  </header>
+  <section class="source before">
+    <header><b>Before</b><label>Mode <select><option value="">same as after</option>${modes}</select></label></header>
   </section>
-  <section class="output" aria-live="polite">
-    <ul class="messages"></ul>
-    <div class="result"><dl></dl><div class="picture"><img alt="Topology of the pods, volumes and connections"></div><header><b></b><button class="copy">Copy manifests</button></header><div class="objects"></div></div>
+  <section class="source after">
+    <header><b></b><label>Mode <select><option value="">default</option>${modes}</select></label></header>
+  </section>
+  <section class="output">
+    <ul class="messages" aria-live="polite"></ul>
+    <div class="result">
+      <dl></dl>
+      <div class="picture"><img alt="Topology of the pods, volumes and connections"></div>
+      <header><b></b><button class="copy">Copy manifests</button></header>
+      <div class="objects"></div>
+    </div>
+    <iframe title="Plan" sandbox="allow-same-origin"></iframe>
   </section>`;
-document.head.append(make("style", { textContent: style }));
+document.head.append(make("style", {}, style));
 
-const editor = page.querySelector("textarea")!;
-const lines = page.querySelector("ol")!;
-const choice = page.querySelector("select")!;
-const result = page.querySelector(".result")!;
-const picture = page.querySelector("img")!;
-const opened = new Set<string>(); // objects that are shown stay so while one types
-
-function make<K extends keyof HTMLElementTagNameMap>(name: K, members: Partial<HTMLElementTagNameMap[K]>, ...inside: (Node | string)[]) {
-  const element = Object.assign(document.createElement(name), members);
-  element.append(...inside);
-  return element;
-}
-
-/** Numbers the lines, and marks those that have a message. */
-function showLines(diagnostics: Diagnostic[]) {
-  const severities = new Map(diagnostics.toReversed().map((one) => [one.line, one.severity]));
-  lines.replaceChildren(...editor.value.split("\n").map((_, i) => make("li", { className: severities.get(i + 1) ?? "" })));
-  lines.scrollTop = editor.scrollTop;
-}
-
-function goTo(line: number, column: number) {
-  const before = editor.value.split("\n").slice(0, line - 1).join("\n").length + (line > 1 ? 1 : 0);
-  editor.focus();
-  editor.setSelectionRange(before + column - 1, before + column - 1);
-  editor.scrollTop = (editor.scrollHeight / editor.value.split("\n").length) * Math.max(0, line - 4);
-}
-
-function showMessages(diagnostics: Diagnostic[]) {
-  page.querySelector(".messages")!.replaceChildren(...diagnostics.map((one) => {
-    const code = make("a", { href: `diagnostics.html#${one.code.toLowerCase()}`, textContent: one.code });
-    const place = make("button", { textContent: `line ${one.line}`, onclick: () => goTo(one.line, one.column) });
-    const text = `${one.path && `${one.path}: `}${one.message}`;
-    return make("li", { className: one.severity }, ...(one.line > 0 ? [place, " "] : []), text, " ", code, make("small", { textContent: one.hint }));
-  }));
-}
-
-function showSummary(needs: Summary) {
-  const rows = { CPUs: needs.cpu.endsWith("m") ? parseInt(needs.cpu) / 1000 : needs.cpu, memory: needs.memory, nodes: needs.nodes,
-    volumes: `${needs.volumes} (${needs.storage} in total)`, "load balancers": needs.loadBalancers };
-  page.querySelector("dl")!.replaceChildren(...Object.entries(rows).map(([what, much]) => make("div", {}, make("dt", {}, what), make("dd", {}, `${much}`))));
-}
-
-function showObjects(objects: ObjectInfo[]) {
-  page.querySelector("b")!.textContent = `${objects.length} objects`;
-  page.querySelector(".objects")!.replaceChildren(...objects.map(({ kind, name, text = "" }) => {
-    const title = `${kind}/${name}`;
-    const shown = make("details", { open: opened.has(title) }, make("summary", {}, make("span", {}, kind), ` ${name}`), make("pre", {}, text));
-    shown.ontoggle = () => (shown.open ? opened.add(title) : opened.delete(title));
-    return shown;
-  }));
-}
+const find = <E extends HTMLElement = HTMLElement>(selector: string) => page.querySelector<E>(selector)!;
+const exampleChoice = find<HTMLSelectElement>(".example");
+const modeChoice = find<HTMLSelectElement>(".after select");
+const oldModeChoice = find<HTMLSelectElement>(".before select");
+const editors = { before: new Editor(find(".before"), "Previous custom resources", edited), after: new Editor(find(".after"), "Custom resources", edited) };
 
 let pravegagen: Call;
-let all = "";
+let manifests = "";
+let pending: ReturnType<typeof setTimeout> | undefined;
 
-function compile() {
-  const inputs = { name: "resources", text: editor.value };
-  let diagnostics: Diagnostic[];
+function currentState(): State {
+  const state = { text: editors.after.text, mode: parseMode(modeChoice.value) };
+  return page.className === "planning" ? { ...state, before: editors.before.text, oldMode: parseMode(oldModeChoice.value) } : state;
+}
+
+/** Shows the manifests and returns the warnings. */
+function render({ text, mode }: State) {
+  const inputs = { name: "after", text };
+  const { objects, warnings } = pravegagen("render", { inputs, options: { mode, output: "dir" } });
+  manifests = objects.map((one) => one.text).join("---\n");
+  find(".result b").textContent = `${objects.length} objects`;
+  showObjects(find(".objects"), objects);
+  showSummary(find("dl"), pravegagen("render", { inputs, options: { mode, summary: true } }).result);
+  // An image cannot run scripts, whatever a shared link contains.
+  const diagram = pravegagen("graph", { inputs, options: { mode, output: "svg" } }).text;
+  find<HTMLImageElement>("img").src = `data:image/svg+xml,${encodeURIComponent(diagram)}`;
+  return warnings;
+}
+
+/** Shows the plan and returns its warnings and blockers. */
+function plan({ text, before = "", mode, oldMode }: State) {
+  const run = (output: "html" | "script") =>
+    pravegagen("plan", { inputs: { name: "after", text }, old: { name: "before", text: before }, options: { mode, "old-mode": oldMode, output } });
+  const answer = run("html");
+  showPlan(find("iframe"), answer.text);
   try {
-    const { objects, warnings } = pravegagen("render", { inputs, options: { output: "dir" } });
-    diagnostics = warnings;
-    all = objects.map((one) => one.text).join("---\n");
-    showObjects(objects);
-    showSummary(pravegagen("render", { inputs, options: { summary: true } }).result);
-    // As an image it can run nothing, whatever a link brought.
-    picture.src = `data:image/svg+xml,${encodeURIComponent(pravegagen("graph", { inputs, options: { output: "svg" } }).text)}`;
+    // The script format reports each blocker as an error with a location.
+    return (answer.findings > 0 ? run("script") : answer).warnings;
   } catch (problem) {
-    if (!(problem instanceof InvalidInput)) throw problem;
-    diagnostics = problem.diagnostics;
+    if (problem instanceof InvalidInput) return problem.diagnostics;
+    throw problem;
   }
-  result.classList.toggle("stale", diagnostics.some((one) => one.severity === "error"));
-  showLines(diagnostics);
-  showMessages(diagnostics);
 }
 
-function open(text: string) {
-  editor.value = text;
-  choice.value = Object.keys(examples).find((name) => examples[name] === text) ?? "";
-  compile();
-}
-
-/** What the address brings, else the first example. */
-async function openLink() {
-  const word = location.hash.slice(1);
+function update(revealChange = false) {
+  clearTimeout(pending);
+  const state = currentState();
+  const isPlan = state.before !== undefined;
+  const messages: HTMLElement[] = [];
+  let diagnostics: Diagnostic[] = [];
+  let failed = false;
   try {
-    open(word ? await textOf(word) : quickstart);
-  } catch {
-    open(`# This link is incomplete or corrupted. Check that you copied all of it. The Quickstart example is shown instead.\n${quickstart}`);
+    diagnostics = isPlan ? plan(state) : render(state);
+  } catch (problem) {
+    failed = true;
+    if (problem instanceof InvalidInput) diagnostics = problem.diagnostics;
+    else messages.push(make("li", { className: "error" }, String(problem)));
   }
+  // The plan page lists its own warnings and blockers.
+  for (const one of failed || !isPlan ? diagnostics : []) {
+    const side = one.file === "before" ? "before" : "after";
+    messages.push(messageItem(one, `${isPlan ? `${side}, ` : ""}line ${one.line}`, () => editors[side].goTo(one)));
+  }
+  find(".messages").replaceChildren(...messages);
+  find(".output").classList.toggle("stale", failed);
+  for (const [name, editor] of Object.entries(editors)) editor.mark(diagnostics.filter((one) => one.file === name));
+  editors.after.compareWith(isPlan ? editors.before : undefined, revealChange);
 }
 
-async function copy(button: HTMLButtonElement, text: string) {
-  await navigator.clipboard.writeText(text);
-  const name = button.textContent;
-  button.textContent = "Copied";
-  setTimeout(() => (button.textContent = name), 1500);
+async function updateWithLink() {
+  exampleChoice.value = "";
+  update();
+  history.replaceState(null, "", `#${await fragmentOf(currentState())}`);
 }
 
-let waiting: ReturnType<typeof setTimeout> | undefined;
-editor.oninput = () => {
-  choice.value = "";
-  showLines([]);
-  clearTimeout(waiting);
-  waiting = setTimeout(async () => {
-    compile();
-    history.replaceState(null, "", `#${await wordOf(editor.value)}`);
-  }, 250);
-};
-editor.onscroll = () => (lines.scrollTop = editor.scrollTop);
-choice.append(make("option", { value: "", textContent: "Custom", hidden: true }), ...Object.keys(examples).map((name) => make("option", {}, name)));
-choice.onchange = () => {
-  history.replaceState(null, "", location.pathname);
-  open(examples[choice.value]);
-};
-page.querySelector<HTMLButtonElement>(".share")!.onclick = async ({ currentTarget }) => {
-  const button = currentTarget as HTMLButtonElement;
-  await copy(button, `${location.href.split("#")[0]}#${await wordOf(editor.value)}`);
-};
-page.querySelector<HTMLButtonElement>(".copy")!.onclick = ({ currentTarget }) => copy(currentTarget as HTMLButtonElement, all);
-addEventListener("hashchange", openLink);
-load(compiler).then((loaded) => {
+function edited() {
+  clearTimeout(pending);
+  pending = setTimeout(updateWithLink, 250);
+}
+
+function setView(isPlan: boolean) {
+  page.className = isPlan ? "planning" : "";
+  find(".render").ariaPressed = `${!isPlan}`;
+  find(".compare").ariaPressed = `${isPlan}`;
+  find(".after b").textContent = isPlan ? "After" : "Custom resources";
+}
+
+function open({ text, before, mode, oldMode }: State) {
+  setView(before !== undefined);
+  editors.after.text = text;
+  editors.before.text = before ?? "";
+  modeChoice.value = mode ?? "";
+  oldModeChoice.value = oldMode ?? "";
+  exampleChoice.value = Object.keys(examples).find((name) => examples[name].text === text && examples[name].before === before) ?? "";
+  update(true);
+}
+
+async function openLink() {
+  const fragment = location.hash.slice(1);
+  const damaged = `# This link is incomplete or corrupted. Check that you copied all of it. The Quickstart example is shown instead.\n${quickstart}`;
+  open(fragment ? await stateOf(fragment).catch(() => ({ text: damaged })) : examples.Quickstart);
+}
+
+function copyOnClick(button: HTMLElement, content: () => string | Promise<string>) {
+  const label = button.textContent;
+  button.onclick = async () => {
+    try {
+      await navigator.clipboard.writeText(await content());
+      button.textContent = "Copied";
+    } catch {
+      button.textContent = "The browser does not allow copying";
+    }
+    setTimeout(() => (button.textContent = label), 2000);
+  };
+}
+
+function start(loaded: Call) {
   pravegagen = loaded;
+  exampleChoice.append(...Object.keys(examples).map((name) => make("option", {}, name)));
+  exampleChoice.onchange = () => {
+    history.replaceState(null, "", location.pathname);
+    open(examples[exampleChoice.value]);
+  };
+  modeChoice.onchange = oldModeChoice.onchange = updateWithLink;
+  find(".render").onclick = () => {
+    setView(false);
+    return updateWithLink();
+  };
+  find(".compare").onclick = () => {
+    if (editors.before.text === "") editors.before.text = editors.after.text;
+    setView(true);
+    return updateWithLink();
+  };
+  copyOnClick(find(".share"), async () => `${location.href.split("#")[0]}#${await fragmentOf(currentState())}`);
+  copyOnClick(find(".copy"), () => manifests);
+  addEventListener("hashchange", openLink);
   return openLink();
-});
+}
+
+load(compiler).then(start);
