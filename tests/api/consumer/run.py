@@ -1,10 +1,11 @@
 """run.py --build DIR --source DIR --cmake CMAKE: installs the build, moves what was installed, and uses it from outside.
 
 By CMake and by pkg-config, in C and in C++, with the shared and the static library; the programs of docs/embedding.md too. All
-programs must count the same objects as the installed command does.
+programs must count the same objects as the installed command does. The page's FetchContent example is configured, but not linked.
 """
 import argparse
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -105,6 +106,33 @@ class Consumers:
             if said != wanted:
                 raise Failed(f"the program in {language} of {embedding} prints something else than the command")
 
+    def cmake_examples(self, cmake):
+        """Tests the CMake files of docs/embedding.md with its C++ program."""
+        page = os.path.join(self.source, "docs", "embedding.md")
+        with open(page, encoding="utf-8") as f:
+            installed, fetched = re.findall(r"```cmake\n(.*?)```", f.read(), re.DOTALL)
+
+        def configure(name, text, *options):
+            source = pathlib.Path(self.work, name)
+            source.mkdir()
+            (source / "CMakeLists.txt").write_text(text)
+            (source / "program.cc").write_text(program_of(page, "cpp"))
+            run(cmake, "-S", str(source), "-B", str(source / "build"), "-G", "Ninja", *options)
+            return source / "build"
+
+        build = configure("installed", installed, f"-DCMAKE_PREFIX_PATH={self.prefix}")
+        run(cmake, "--build", str(build))
+        with open(self.input, "rb") as f:
+            if run(str(build / "program"), stdin=f) != run(os.path.join(self.prefix, "bin", "pravegagen"), "render", self.input):
+                raise Failed("the find_package example does not print what the command prints")
+
+        build = configure("fetched", fetched, f"-DFETCHCONTENT_SOURCE_DIR_PRAVEGAGEN={self.source}")
+        if searched := re.findall(r"(?im)^\w*(?:boost|jsonnet|nlohmann)\w*(?=:)", (build / "CMakeCache.txt").read_text()):
+            raise Failed(f"a subproject searches for the dependencies of the command: {searched}")
+        if "cmd/pravegagen" in (build / "build.ninja").read_text():
+            raise Failed("a subproject builds the command")
+        run(cmake, "--build", str(build), "--target", "CMakeFiles/program.dir/program.cc.o")
+
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
@@ -117,10 +145,11 @@ def main():
             consumers.by_cmake(options.cmake)
             consumers.by_pkg_config()
             consumers.pages()
+            consumers.cmake_examples(options.cmake)
         except Failed as problem:
             print(problem)
             return 1
-    print(f"10 programs, each with {consumers.count} objects")
+    print(f"11 programs, each with {consumers.count} objects")
     return 0
 
 
