@@ -42,6 +42,7 @@ tier_test(bindings pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindin
 tier_test(bindings npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool})
 tier_test(bindings go-binding NEEDS go library COMMAND go -C bindings/go test -race -count=1 .)
 tier_test(bindings go-module NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
+tier_test(bindings operator-manifests NEEDS go micromamba COMMAND env CGO_ENABLED=0 go -C operator test -trimpath -count=1 .)
 tier_test(bindings site NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
 
 tier_test(differential writer-roundtrip NEEDS go COMMAND ${python} tests/differential/writer/run.py $<TARGET_FILE:writer_roundtrip_driver>
@@ -77,6 +78,7 @@ tier_test(integrations tools NEEDS integrations go micromamba COMMAND ${python} 
 tier_test(integrations bundles NEEDS integrations go micromamba COMMAND ${python} tests/integrations/bundles/run.py ${tool})
 tier_test(integrations monitoring COMMAND ${python} tests/integrations/monitoring/run.py --pravegagen ${tool})
 tier_test(integrations graph NEEDS browser COMMAND ${python} tests/integrations/graph/run.py ${tool})
+tier_test(integrations plan-page NEEDS node browser COMMAND node --test-reporter spec tests/integrations/graph/plan-page.test.js ${tool})
 
 tier_test(performance growth ALONE COMMAND ${python} bench/growth $<IF:${thorough},1000,100> ${tool})
 
@@ -91,6 +93,8 @@ tier_test(e2e guard SECONDS 100 NEEDS ${plane_needs} integrations LOCKS servers-
 tier_test(e2e api-server SECONDS 120 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${control_plane} --only batch definitions)
 tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
+set(operator_tests ${python} tests/e2e/control-plane/operator_tests.py)
+tier_test(e2e operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests})
 tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
 tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARGET_FILE:call_driver> --all)
@@ -99,8 +103,8 @@ tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/opera
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
 tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)
-tier_test(extended example-controller NEEDS ${plane_needs} library LOCKS servers-3
-  COMMAND ${python} tests/e2e/control-plane/beside.py go -C bindings/go/examples/controller test -count=1 ./...)
+tier_test(extended operator-scenarios NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests} --all)
+tier_test(extended operator-scale ALONE NEEDS ${plane_needs} COMMAND ${operator_tests} --measure)
 tier_test(extended fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
 tier_test(extended toolchains NEEDS micromamba python COMMAND tests/api/toolchains.sh)
 tier_test(extended debian-packages NEEDS root extended COMMAND sh -c
