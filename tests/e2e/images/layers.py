@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable
 
 # These packages are only needed to install others.
 INSTALLERS = {"debconf", "perl-base", "dpkg", "tar", "ca-certificates", "ca-certificates-java", "openssl", "java-common", "install-info"}
-SKIPPED = re.compile(r"/(usr/share/(doc|man|locale|info|lintian|bug|zoneinfo|icons|fonts)|etc/(init|cron|apt|pam|logrotate|profile)|var)")
+SKIPPED = re.compile(r"/(usr/share/(doc|man|locale|info|lintian|bug|zoneinfo|icons|fonts)|etc/(init|cron|apt|pam|logrotate|profile)|tmp|var)")
 MERGED = ("bin", "sbin", "lib", "lib64")  # These are links to the directories of the same names in /usr.
 
 
