@@ -533,6 +533,8 @@
     withImagePullPolicy(value):: { spec+: { image+: { pullPolicy: value } } },
     // The public image that your image is a copy or a rebuild of: `pravega` for `pravega/zookeeper`, or `official` for the official `zookeeper` image.
     withImageDistribution(value):: { spec+: { image+: { distribution: value } } },
+    // Version of the ZooKeeper server in the image, such as `3.9.6`.
+    withImageVersion(value):: { spec+: { image+: { version: value } } },
     // Additional labels for the ZooKeeper pods, StatefulSet, Services, ConfigMap and PodDisruptionBudget.
     withSpecLabels(value):: { spec+: { labels: value } },
     withSpecLabelsMixin(value):: { spec+: { labels+: value } },
@@ -620,6 +622,9 @@
     // Annotations for the ZooKeeper PersistentVolumeClaims.
     withPersistenceAnnotations(value):: { spec+: { persistence+: { annotations: value } } },
     withPersistenceAnnotationsMixin(value):: { spec+: { persistence+: { annotations+: value } } },
+    // PersistentVolumeClaim spec for a second volume that stores each server's transaction log, so that snapshots do not delay writes.
+    withPersistenceDataLogVolumeClaimTemplate(value):: { spec+: { persistence+: { dataLogVolumeClaimTemplate: value } } },
+    withPersistenceDataLogVolumeClaimTemplateMixin(value):: { spec+: { persistence+: { dataLogVolumeClaimTemplate+: value } } },
     // emptyDir settings of the ZooKeeper servers, for tests only: the data is lost when the pod is deleted.
     withEphemeral(value):: { spec+: { ephemeral: value } },
     withEphemeralMixin(value):: { spec+: { ephemeral+: value } },
@@ -662,6 +667,9 @@
     // Additional `zoo.cfg` settings.
     withConfigAdditionalConfig(value):: { spec+: { config+: { additionalConfig: value } } },
     withConfigAdditionalConfigMixin(value):: { spec+: { config+: { additionalConfig+: value } } },
+    // Additional four-letter commands for `4lw.commands.whitelist`, such as `wchs` and `isro`; `*` allows all commands.
+    withConfigFourLetterWords(value):: { spec+: { config+: { fourLetterWords: value } } },
+    withConfigFourLetterWordsMixin(value):: { spec+: { config+: { fourLetterWords+: value } } },
     // DNS domain for ExternalDNS.
     withDomainName(value):: { spec+: { domainName: value } },
     // Ignored in hardened mode, where the ZooKeeper servers detect the DNS domain of the Kubernetes cluster at startup.
@@ -724,6 +732,9 @@
     withTlsQuorum(value):: { spec+: { tls+: { quorum: value } } },
     // Exposes each ZooKeeper server outside the Kubernetes cluster through its own Service.
     withExternalAccess(value):: { spec+: { externalAccess: value } },
+    // Clients that the NetworkPolicy allows on the client port, written like the `from` list of an ingress rule.
+    withNetworkPolicyPeers(value):: { spec+: { networkPolicyPeers: value } },
+    withNetworkPolicyPeersMixin(value):: { spec+: { networkPolicyPeers+: value } },
     // Overrides for the ZooKeeper pod template, applied as a strategic merge patch; these values take precedence.
     withPodTemplate(value):: { spec+: { podTemplate: value } },
     withPodTemplateMixin(value):: { spec+: { podTemplate+: value } },
@@ -769,6 +780,17 @@
     withPodSecurity(value):: { spec+: { podSecurity: value } },
     // Sets `runAsUser`, `runAsGroup` and `fsGroup` to 1000 on the pods.
     withFixedUsers(value):: { spec+: { fixedUsers: value } },
+    // Gives every container a read-only root file system, and mounts an emptyDir at `/tmp` where needed.
+    withReadOnlyRootFilesystem(value):: { spec+: { readOnlyRootFilesystem: value } },
+    // Labels and annotations for the pods of all Jobs: the ZooKeeper size Job, the Jobs that plans run, the stream check and the Helm test.
+    withJobs(value):: { spec+: { jobs: value } },
+    withJobsMixin(value):: { spec+: { jobs+: value } },
+    // Labels added to the pods of all Jobs.
+    withJobsPodLabels(value):: { spec+: { jobs+: { podLabels: value } } },
+    withJobsPodLabelsMixin(value):: { spec+: { jobs+: { podLabels+: value } } },
+    // Annotations added to the pods of all Jobs.
+    withJobsPodAnnotations(value):: { spec+: { jobs+: { podAnnotations: value } } },
+    withJobsPodAnnotationsMixin(value):: { spec+: { jobs+: { podAnnotations+: value } } },
     // Settings for the NetworkPolicies that restrict the traffic of each component.
     withNetworkPolicy(value):: { spec+: { networkPolicy: value } },
     withNetworkPolicyMixin(value):: { spec+: { networkPolicy+: value } },

@@ -27,6 +27,7 @@ class Options(TypedDict, total=False):
     accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass.
     restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller.
     replace: Optional[Sequence[str]]  #: Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod.
+    now: Optional[str]  #: Current time in UTC, such as 2026-01-02T03:04:05Z. It is used for timeouts and for the lastTransitionTime of conditions.
     scale: Optional[str]  #: Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s.
     delete_data: Optional[bool]  #: Also delete the generated PersistentVolumeClaims and the cluster's metadata in ZooKeeper. This cannot be undone.
     check_job: Optional[bool]  #: Print a smoke-test Job for each PravegaCluster instead of the status. The Job creates and deletes a test stream.
@@ -36,6 +37,7 @@ class Options(TypedDict, total=False):
     size: Optional[str]  #: Size of the deployment. The default, laptop, is one node without replication. The small size is three nodes and tolerates one node failure. The production size has more replicas, CPU, memory and storage.
     storage: Optional[str]  #: Type of long-term storage. One of claim (a PersistentVolumeClaim, the default), nfs, s3 (Amazon S3 or compatible), azure, gcp or hdfs.
     zones: Optional[str]  #: Availability zones to spread the pods across. List three or more, separated by commas. Not supported with the laptop size.
+    only: Optional[str]  #: Generate only this component. The only value is zookeeper, for a standalone ensemble without BookKeeper and Pravega.
 
 
 class Adoption(Record):
@@ -86,6 +88,7 @@ class FieldEntry(Record):
 
 class Survival(Record):
     stacks: list[StackSurvival]
+    ensembles: Optional[list[EnsembleSurvival]]  #: The ZookeeperClusters that no other resource in the input uses. For them, takeOver is whether a leader can be elected.
 
 
 class StackSurvival(Record):
@@ -139,6 +142,13 @@ class Rule(Record):
     needed: int
     holds: bool
     text: str
+
+
+class EnsembleSurvival(Record):
+    name: str
+    namespace: Optional[str]
+    zookeeperMembers: Spread
+    losses: list[Loss]
 
 
 class Reasons(Record):
@@ -245,13 +255,57 @@ class LintFinding(Record):
     title: str
 
 
-class Stages(Record):
-    """The output of pravegagen plan and pravegagen teardown with -o json."""
+class Step(Record):
+    """The next API requests that bring a cluster to the state of its custom resources. See embedding-operators.md."""
 
-    blockers: list[Blocker]  #: Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty.
-    findings: Optional[list[ChangeFinding]]  #: Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list.
-    stages: list[Stage]  #: The stages, in execution order. Start a stage only after the last gate of the previous stage has passed.
-    notes: list[str]
+    state: Literal["read", "write", "wait", "done", "blocked"]  #: read: answer the reads. write: perform the writes. wait: ask again later. done: the cluster matches the input. blocked: a user must act.
+    origin: Optional[Literal["none", "pravegagen", "operator", "upstream"]]  #: The program that created the running workloads. operator is an operator built on pravegagen.
+    title: Optional[str]  #: The title of the current stage.
+    risk: Optional[Literal["none", "rolling", "disruptive", "irreversible", "data loss", "forbidden"]]
+    message: Optional[str]  #: The current action, what a wait is missing, or why the step is blocked.
+    reads: Optional[list[Read]]
+    writes: Optional[list[Write]]
+    progress: Optional[str]  #: An opaque text to pass to the next call, if all writes have succeeded.
+    blockers: Optional[list[Blocker]]
+    plan: Optional[Stages]  #: The whole plan. It is set only if the step comes from a new plan.
+    statuses: Optional[list[ResourceStatus]]
+    id: Optional[str]  #: Only for reconcile. It identifies the group of linked custom resources.
+    events: Optional[list[StepEvent]]  #: Only for reconcile. Record these Events after the writes have succeeded.
+
+
+class Read(Record):
+    """A request that gets one object, or lists objects if it has no name."""
+
+    id: str  #: The name under which to pass the answer.
+    apiVersion: str
+    kind: str
+    namespace: Optional[str]
+    name: Optional[str]
+    labelSelector: Optional[str]
+
+
+class Write(Record):
+    """A request that changes one object."""
+
+    verb: Literal["apply", "patch", "delete", "exec"]  #: apply is a forced server-side apply, and patch is a JSON merge patch. For delete, the UID is a precondition, and NotFound is a success.
+    object: Reference
+    body: Optional[dict[str, Any]]  #: For apply and patch, the request body.
+    fieldManager: Optional[str]  #: For apply and patch.
+    subresource: Optional[Literal["status"]]  #: For patch.
+    propagationPolicy: Optional[Literal["Foreground", "Background", "Orphan"]]  #: For delete.
+    gracePeriodSeconds: Optional[int]  #: For delete.
+    container: Optional[str]  #: For exec.
+    command: Optional[list[str]]  #: For exec.
+
+
+class Reference(Record):
+    """The target of the operation. Not set for apply, where the manifests identify the objects."""
+
+    apiVersion: str
+    kind: str
+    namespace: Optional[str]
+    name: Optional[str]
+    uid: Optional[str]  #: The UID that the object had when the plan was created, if known. The action does not apply to an object with the same name and a different UID.
 
 
 class Blocker(Record):
@@ -261,6 +315,15 @@ class Blocker(Record):
     path: str  #: The path of the affected field of the custom resource. Empty if the blocker is not about one field.
     message: str
     hint: str
+
+
+class Stages(Record):
+    """The output of pravegagen plan and pravegagen teardown with -o json."""
+
+    blockers: list[Blocker]  #: Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty.
+    findings: Optional[list[ChangeFinding]]  #: Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list.
+    stages: list[Stage]  #: The stages, in execution order. Start a stage only after the last gate of the previous stage has passed.
+    notes: list[str]
 
 
 class ChangeFinding(Record):
@@ -301,14 +364,20 @@ class Action(Record):
     failed: Optional[Literal["Failed"]]  #: The condition type that indicates failure. If this condition is True, stop waiting and report an error.
 
 
-class Reference(Record):
-    """The target of the operation. Not set for apply, where the manifests identify the objects."""
+class ResourceStatus(Record):
+    """The status that an operator would write into a custom resource."""
 
-    apiVersion: str
     kind: str
+    name: str
     namespace: Optional[str]
-    name: Optional[str]
-    uid: Optional[str]  #: The UID that the object had when the plan was created, if known. The action does not apply to an object with the same name and a different UID.
+    status: dict[str, Any]
+
+
+class StepEvent(Record):
+    object: Reference
+    type: Literal["Normal", "Warning"]
+    reason: str
+    message: str
 
 
 class ScaleAdvice(Record):
@@ -328,6 +397,13 @@ class Figure(Record):
     now: int
     wanted: int
     why: str
+
+
+class Reconciliation(Record):
+    """Either the reads to answer first, or a step for each group of linked custom resources in a namespace."""
+
+    reads: Optional[list[Read]]
+    steps: Optional[list[Step]]
 
 
 class Summary(Record):
@@ -396,8 +472,10 @@ RESULTS: dict[str, Any] = {
     "graph": Graph,
     "images": Images,
     "lint": Lint,
+    "next": Step,
     "plan": Stages,
     "plan --scale": ScaleAdvice,
+    "reconcile": Reconciliation,
     "render --summary": Summary,
     "status": Status,
     "teardown": Stages,

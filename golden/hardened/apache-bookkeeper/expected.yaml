@@ -45,9 +45,28 @@ data:
     CLUSTER_SIZE=3
 
     if [[ $0 == *zookeeperStart.sh ]]; then
+        # Update the stored member addresses, because the namespace or the cluster domain may have changed.
         for file in /data/zoo.cfg.dynamic* /data/conf/zoo.cfg.dynamic*; do
             [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
         done
+    fi
+    if [[ $0 == *zookeeperStart.sh ]]; then
+        # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
+        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $SERVER_JVMFLAGS"
+        # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
+        if [[ -f /data/conf/zoo.cfg ]]; then
+            old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
+            new_log=$(sed -n 's/^dataLogDir=//p' /conf/zoo.cfg)
+            if [[ ${old_log:=/data} != "${new_log:=/data}" ]] && ! ls "$new_log"/version-2/log.* >/dev/null 2>&1; then
+                echo "dataLogDir changed from $old_log to $new_log, which contains no transaction log; move the log files or undo the change"
+                exit 1
+            fi
+            # pravega/zookeeper promotes a member by removing it and adding it again. If it was stopped in between, it must join again.
+            member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+            if [[ -s $member_list && -s /data/myid ]] && ! grep -q "^server\.$(cat /data/myid)=" "$member_list"; then
+                mv /data/conf /data/conf-removed && rm -r /data/conf-removed
+            fi
+        fi
     fi
   log4j-quiet.properties: |
     log4j.rootLogger=ERROR, CONSOLE
@@ -88,14 +107,14 @@ data:
     }
 
     leave() {
-        # Servers answer no one while they elect a leader. Who has left already may leave again.
+        # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
             [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
-        # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
-        # folder would be worse, so it goes at once.
-        mv /data/conf /data/conf-of-one-that-left && rm -r /data/conf-of-one-that-left
+        # Delete the configuration, so that the start script joins the ensemble again if this volume is reused.
+        # Rename the directory first, so that an interruption cannot leave part of it in place.
+        mv /data/conf /data/conf-removed && rm -r /data/conf-removed
     }
 
     . /conf/env.sh
@@ -103,20 +122,23 @@ data:
     last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
     if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
         # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
-        echo "pre-stop: member $id is the last one"
+        echo "pre-stop: member $id has the highest ID, so it leaves the ensemble"
         leave
     else
         size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
         case $size in
         '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
         esac
-        echo "pre-stop: member $id, ensemble of $size"
+        echo "pre-stop: stopping member $id; the desired ensemble size is $size"
         [ "$id" -le "$size" ] || leave
     fi
-    # A server that is PID 1 gets its signal itself. What timeout has ended stays beneath it for good, and would be waited for.
+    # If the server is PID 1, the kubelet sends it SIGTERM after this hook.
     grep -qx java /proc/1/comm && exit 0
-    # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-    while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+    # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+    # In a shared PID namespace, PID 1 is not part of this container.
+    [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+    while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+        [ "$(cat /proc/1/comm)" != java ] || exit 0
         kill -TERM $pids
         sleep 1
     done
@@ -130,23 +152,24 @@ data:
         exit 0
     fi
     if grep -q '^server\.' <<<"$members"; then
-        # It follows the others, and has no vote yet.
+        # This member follows the leader but is not a voter yet, so add it as one.
         member=$(hostname -s).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant
         timeout 25 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" reconfig -add "server.$id=$member;$CLIENT_PORT"
         exit 1
     fi
-    # No majority, no service. When all are started anew, the next pod waits for this one, so it is ready while too few are there.
+    # There is no quorum. After a full restart, the StatefulSet starts the next pod only when this one is ready.
+    # So report ready while too few pods exist to form a quorum.
     all=0
-    there=0
+    existing=0
     while IFS='.=:' read -r _ member name _; do
         all=$((all + 1))
         if getent hosts "$name.$DOMAIN" >/dev/null; then
-            there=$((there + 1))
+            existing=$((existing + 1))
         elif [ "$member" -le "$id" ]; then
             exit 1
         fi
     done < <(grep '^server\.' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)")
-    [ $((there * 2)) -le "$all" ]
+    [ $((existing * 2)) -le "$all" ]
   zoo.cfg: |
     4lw.commands.whitelist=cons, envi, conf, crst, srvr, stat, mntr, ruok
     dataDir=/data
@@ -181,8 +204,8 @@ data:
     id=$((${host##*-} + 1))
     members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg 2>/dev/null) || true
     if ! grep -qsx "$id" /data/myid || ! grep -qs "^server\.$id=" "$members"; then
-        # A new volume, or that of a member that is in the ensemble no more. This list has no version, so that of any other member takes its
-        # place. It names all, since by itself alone a member that has lost its volume would begin an empty ensemble beside the others.
+        # The volume is new, or its member has left the ensemble. Write a member list without a version, so that a running ensemble replaces it.
+        # The list includes all members. Otherwise, a member that lost its volume would start a separate, empty ensemble.
         rm -rf /data/conf /data/zoo.cfg.dynamic*
         mkdir /data/conf
         members=/data/zoo.cfg.dynamic
@@ -197,7 +220,7 @@ data:
     } >/data/conf/new.cfg
     mv /data/conf/new.cfg /data/conf/zoo.cfg
     cp /conf/log*.* /conf/ready.sh /data/conf
-    # Pods come back with other addresses, and Java keeps the old one for half a minute, and that a name had none for ten seconds.
+    # A recreated pod has a new IP address. By default, Java caches DNS answers for 30 seconds and failed lookups for 10 seconds.
     printf 'networkaddress.cache.%s\n' ttl=5 negative.ttl=0 >/data/conf/java.security
     export SERVER_JVMFLAGS="-Djava.security.properties=/data/conf/java.security $SERVER_JVMFLAGS"
     exec zkServer.sh --config /data/conf start-foreground
@@ -234,7 +257,7 @@ data:
   BK_tlsTrustStorePasswordPath: /var/private/tls/bookie.truststore.passwd
   BK_tlsTrustStoreType: JKS
   BK_useHostNameAsBookieID: "true"
-  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx"
+  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
   ZK_URL: zk-client:2181
 kind: ConfigMap
@@ -410,18 +433,22 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-bc0de3c1
+  name: zk-size-3-b7b9c0ca
   namespace: streams
 spec:
   backoffLimit: 10
   template:
     metadata:
+      annotations:
+        linkerd.io/inject: disabled
       labels:
         app.kubernetes.io/component: zookeeper-size
         app.kubernetes.io/instance: zk
         app.kubernetes.io/managed-by: pravegagen
         app.kubernetes.io/name: zookeeper
         app.kubernetes.io/part-of: pravega
+        release: zk
+        sidecar.istio.io/inject: "false"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -430,12 +457,12 @@ spec:
         - "-c"
         - |
           if ! getent hosts zk-headless; then
-              getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }
-              echo 'no ensemble yet'
+              getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
+              echo 'the ensemble is not running yet, so there is no size to update'
               exit 0
           fi
           until timeout 10 bash -c 'exec 3<>/dev/tcp/zk-client/2181; echo srvr >&3; cat <&3' | grep -q '^Mode: '; do
-              echo 'waiting for the ensemble'
+              echo 'waiting for the ensemble to have a quorum'
               sleep 5
           done
           zk() { timeout 60 zkCli.sh -server zk-client:2181 "$@"; }
@@ -448,14 +475,14 @@ spec:
               members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
               surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
               [ -z "$members" ] || [ -n "$surplus" ] || exit 0
-              silent=
+              unreachable=
               while read -r id host port; do
-                  [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || silent+=${silent:+,}$id
+                  [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || unreachable+=${unreachable:+,}$id
               done <<<"$surplus"
-              [ -z "$silent" ] || zk reconfig -remove "$silent"
+              [ -z "$unreachable" ] || zk reconfig -remove "$unreachable"
               sleep 5
           done
-          [ -n "$members" ] && [ -z "$silent" ]
+          [ -n "$members" ] && [ -z "$unreachable" ]
         image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         name: size
@@ -474,6 +501,8 @@ spec:
       enableServiceLinks: false
       restartPolicy: OnFailure
       securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 1000
         runAsNonRoot: true
         runAsUser: 1000
@@ -509,6 +538,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
         pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk
@@ -672,7 +702,8 @@ spec:
   template:
     metadata:
       annotations:
-        pravegagen.io/checksum: d5ae970ce93e1d86
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
+        pravegagen.io/checksum: 0f1b270dd1f36617
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -704,23 +735,23 @@ spec:
           zookeeper() {
               java -cp '/opt/bookkeeper/lib/*' $BOOKIE_EXTRA_OPTS org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
           }
-          # Without Java, which would take the processors from a ZooKeeper that starts on the same node. After a minute Java has its say.
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
           await_zookeeper() {
-              local server said end=$((SECONDS + 60))
+              local server reply end=$((SECONDS + 60))
               while ((SECONDS < end)); do
                   for server in ${ZK_URL//[,;]/ }; do
-                      said=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
-                      [[ $said == *"not currently serving"* ]] || return 0
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
                   done
-                  echo "waiting for ZooKeeper at $ZK_URL"
+                  echo "Waiting for ZooKeeper at $ZK_URL"
                   sleep 2
               done
           }
-          # A bookie is who it was. With new volumes it is another one, whom nobody asks for what the former had.
-          IFS=, read -ra folders <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
-          cookie=${folders[-1]}/current/VERSION
+          # A bookie keeps the ID in its cookie. With empty volumes it gets a new ID, so that clients do not expect the previous data from it.
+          IFS=, read -ra directories <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
+          cookie=${directories[-1]}/current/VERSION
           id=$(sed -n 's/^bookieHost: "\(.*\)"$/\1/p' "$cookie" 2>/dev/null) || true
-          # DbLedgerStorage of 4.14 keeps its index among the ledgers, whatever it is told, and newer ones want as many folders for both.
+          # In 4.14, DbLedgerStorage always keeps its index in the ledger directories. Later versions need one index directory per ledger directory.
           if [[ $BK_ledgerStorageClass == *.DbLedgerStorage ]] && ! grep -qs "^indexDirs: .*$BK_indexDirectories\"" "$cookie"; then
               BK_indexDirectories=$BK_ledgerDirectories
           fi
@@ -730,7 +761,7 @@ spec:
               option=${name#BK_}
               [[ $option != [a-z]* ]] || echo "$option=${!name}"
           done >"$BOOKIE_CONF"
-          # ZooKeeper may still be on its way, and the first bookie of all makes what they share there.
+          # ZooKeeper may still be starting. The first bookie of a new cluster creates the shared metadata.
           until await_zookeeper && "$bookkeeper" shell whatisinstanceid; do
               if [ -z "$id" ]; then
                   path=
@@ -742,14 +773,14 @@ spec:
               fi
               sleep 1
           done
-          # A cookie of BookKeeper 4.14 does not say where the index is, and newer bookies then look for it among the ledgers.
+          # A cookie of BookKeeper 4.14 does not list the index directory, so later versions would look for the index in the ledger directories.
           if [[ $id && $BK_indexDirectories != "$BK_ledgerDirectories" ]] && ! grep -q '^indexDirs:' "$cookie"; then
               text=$(cat "$cookie" && printf 'indexDirs: "1\\t%s"' "$BK_indexDirectories")
               zookeeper set "$cluster/ledgers/cookies/$id" "$text"
-              for folder in "${folders[@]}"; do
-                  [ -f "$folder/current/VERSION" ] || continue
-                  echo "$text" >"$folder/current/VERSION.new"
-                  mv "$folder/current/VERSION.new" "$folder/current/VERSION"
+              for directory in "${directories[@]}"; do
+                  [ -f "$directory/current/VERSION" ] || continue
+                  echo "$text" >"$directory/current/VERSION.new"
+                  mv "$directory/current/VERSION.new" "$directory/current/VERSION"
               done
           fi
           exec "$bookkeeper" bookie
@@ -768,8 +799,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done

@@ -232,6 +232,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
         pravegagen.io/checksum: ec57e2fcb0dcf49d
       labels:
         app: pravega-cluster
@@ -270,8 +271,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done
@@ -393,6 +397,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
         pravegagen.io/checksum: 8bbee2a407dea6d3
       labels:
         app: pravega-cluster
@@ -431,8 +436,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done

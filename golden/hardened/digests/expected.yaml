@@ -29,9 +29,28 @@ data:
     CLUSTER_SIZE=3
 
     if [[ $0 == *zookeeperStart.sh ]]; then
+        # Update the stored member addresses, because the namespace or the cluster domain may have changed.
         for file in /data/zoo.cfg.dynamic* /data/conf/zoo.cfg.dynamic*; do
             [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
         done
+    fi
+    if [[ $0 == *zookeeperStart.sh ]]; then
+        # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
+        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $SERVER_JVMFLAGS"
+        # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
+        if [[ -f /data/conf/zoo.cfg ]]; then
+            old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
+            new_log=$(sed -n 's/^dataLogDir=//p' /conf/zoo.cfg)
+            if [[ ${old_log:=/data} != "${new_log:=/data}" ]] && ! ls "$new_log"/version-2/log.* >/dev/null 2>&1; then
+                echo "dataLogDir changed from $old_log to $new_log, which contains no transaction log; move the log files or undo the change"
+                exit 1
+            fi
+            # pravega/zookeeper promotes a member by removing it and adding it again. If it was stopped in between, it must join again.
+            member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+            if [[ -s $member_list && -s /data/myid ]] && ! grep -q "^server\.$(cat /data/myid)=" "$member_list"; then
+                mv /data/conf /data/conf-removed && rm -r /data/conf-removed
+            fi
+        fi
     fi
   log4j-quiet.properties: |
     log4j.rootLogger=ERROR, CONSOLE
@@ -52,18 +71,19 @@ data:
     # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
     zu() {
-        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -jar /opt/libs/zu.jar "$@"
+        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
+            -jar /opt/libs/zu.jar "$@"
     }
 
     leave() {
-        # Servers answer no one while they elect a leader. Who has left already may leave again.
+        # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.
         until zu remove "localhost:$CLIENT_PORT" "$id"; do
             [ "$SECONDS" -lt 35 ] || break
             sleep 1
         done
-        # The volume may be used again: by this folder the start script would take the member for one that is still there. Half of the
-        # folder would be worse, so it goes at once.
-        mv /data/conf /data/conf-of-one-that-left && rm -r /data/conf-of-one-that-left
+        # Delete the configuration, so that the start script joins the ensemble again if this volume is reused.
+        # Rename the directory first, so that an interruption cannot leave part of it in place.
+        mv /data/conf /data/conf-removed && rm -r /data/conf-removed
     }
 
     . /conf/env.sh
@@ -71,18 +91,21 @@ data:
     last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
     if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
         # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
-        echo "pre-stop: member $id is the last one"
+        echo "pre-stop: member $id has the highest ID, so it leaves the ensemble"
         leave
     else
         size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
         case $size in
         '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
         esac
-        echo "pre-stop: member $id, ensemble of $size"
+        echo "pre-stop: stopping member $id; the desired ensemble size is $size"
         [ "$id" -le "$size" ] || leave
     fi
-    # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-    while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+    # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+    # In a shared PID namespace, PID 1 is not part of this container.
+    [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+    while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+        [ "$(cat /proc/1/comm)" != java ] || exit 0
         kill -TERM $pids
         sleep 1
     done
@@ -234,18 +257,22 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-0b2fecf6
+  name: zk-size-3-afdbb042
   namespace: streams
 spec:
   backoffLimit: 10
   template:
     metadata:
+      annotations:
+        linkerd.io/inject: disabled
       labels:
         app.kubernetes.io/component: zookeeper-size
         app.kubernetes.io/instance: zk
         app.kubernetes.io/managed-by: pravegagen
         app.kubernetes.io/name: zookeeper
         app.kubernetes.io/part-of: pravega
+        release: zk
+        sidecar.istio.io/inject: "false"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -254,12 +281,12 @@ spec:
         - "-c"
         - |
           if ! getent hosts zk-headless; then
-              getent hosts kubernetes.default.svc || { echo 'names cannot be looked up'; exit 1; }
-              echo 'no ensemble yet'
+              getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
+              echo 'the ensemble is not running yet, so there is no size to update'
               exit 0
           fi
           until timeout 10 bash -c 'exec 3<>/dev/tcp/zk-client/2181; echo srvr >&3; cat <&3' | grep -q '^Mode: '; do
-              echo 'waiting for the ensemble'
+              echo 'waiting for the ensemble to have a quorum'
               sleep 5
           done
           zk() { timeout 60 zkCli.sh -server zk-client:2181 "$@"; }
@@ -272,14 +299,14 @@ spec:
               members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
               surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
               [ -z "$members" ] || [ -n "$surplus" ] || exit 0
-              silent=
+              unreachable=
               while read -r id host port; do
-                  [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || silent+=${silent:+,}$id
+                  [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || unreachable+=${unreachable:+,}$id
               done <<<"$surplus"
-              [ -z "$silent" ] || zk reconfig -remove "$silent"
+              [ -z "$unreachable" ] || zk reconfig -remove "$unreachable"
               sleep 5
           done
-          [ -n "$members" ] && [ -z "$silent" ]
+          [ -n "$members" ] && [ -z "$unreachable" ]
         image: mirror.example.com/pravega/zookeeper:0.2.15@sha256:1111111111111111111111111111111111111111111111111111111111111111
         imagePullPolicy: IfNotPresent
         name: size
@@ -298,6 +325,8 @@ spec:
       enableServiceLinks: false
       restartPolicy: OnFailure
       securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
         runAsGroup: 1000
         runAsNonRoot: true
         runAsUser: 1000
@@ -333,6 +362,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
         pravegagen.io/checksum: 131fc5000f3bd62a
       labels:
         app: zk

@@ -326,6 +326,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
         pravegagen.io/checksum: c2ec2cf0303285fd
       labels:
         app: bookkeeper-cluster
@@ -363,8 +364,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done
@@ -527,6 +531,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
         pravegagen.io/checksum: da783cc2ff54e59b
       labels:
         app: pravega-cluster
@@ -565,8 +570,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done
@@ -627,10 +635,19 @@ spec:
         - sh
         - "-c"
         - |
-          for folder in /mnt/tier2 /mnt/tier2/_system; do
-              [ ! -e "$folder" ] || [ -w "$folder" ] && continue
-              ls -ldn "$folder"
-              echo "user $(id -u) may not write there: on the storage, chown -R $(id -u):$(id -g) the folder, or let the pods run as its owner"
+          # Mode bits do not show ACLs, NFS ID mapping or a read-only mount, so the check creates a file.
+          for directory in /mnt/tier2 /mnt/tier2/_system; do
+              [ -e "$directory" ] || continue
+              if result=$(mktemp "$directory/.write-check.XXXXXX" 2>&1); then
+                  rm -f "$result"
+                  continue
+              fi
+              echo "$result"
+              # The segment store must start on a full volume, because it is needed to delete data.
+              case $result in *'No space left'* | *uota*) continue ;; esac
+              ls -ldn "$directory"
+              echo "User $(id -u) cannot create files in $directory. Make sure that the volume is not read-only. Then either run" \
+                  "'chown -R $(id -u):$(id -g)' on that directory of the storage server, or set runAsUser of the segment stores to its owner."
               exit 1
           done
         image: pravega/pravega:0.10.1
@@ -722,6 +739,7 @@ spec:
   template:
     metadata:
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
         pravegagen.io/checksum: 51444ec8dd2adc2f
       labels:
         app: pravega-cluster
@@ -760,8 +778,11 @@ spec:
               - /bin/sh
               - "-c"
               - |
-                # PID 1 may be a shell that hands no signal on, neither to its server nor to what it waits in.
-                while pids=$(grep -ls '^PPid:.1$' /proc/[0-9]*/status | cut -d/ -f3) && [ -n "$pids" ]; do
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
                     kill -TERM $pids
                     sleep 1
                 done
