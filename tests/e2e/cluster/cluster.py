@@ -79,6 +79,7 @@ class Cluster:
 
     def enforce_policies(self) -> None:
         """By kube-router on each node, as in k3s; it ends with the cluster."""
+        self.inside("sh", "-c", "command -v ipset && command -v iptables || { echo 'kube-router needs ipset and iptables'; exit 1; }")
         router = path_of("kube-router")
         for node in self.nodes:
             with (self.state / node / "logs/router.log").open("w") as log:
