@@ -1,6 +1,6 @@
 // Tests the playground that scripts/site built. Chromium opens it from its directory, without a network.
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { assertFits, browser, openOffline, saveScreenshot, screens } from "../../../tests/support/browser.js";

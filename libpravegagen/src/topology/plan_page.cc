@@ -22,7 +22,7 @@ constexpr std::string_view kPlanStyle = R"(
 .risk-3, .risk-4, .risk-5 { --risk: var(--red); }
 :root { --amber: #8f6400; } @media (prefers-color-scheme: dark) { :root { --amber: #f2c14e; } }
 a { color: var(--segmentStore); } code, pre { font: .85em/1.45 ui-monospace, "DejaVu Sans Mono", Menlo, Consolas, monospace; }
-pre { margin: .3rem 0; padding: .5rem .75rem; white-space: pre-wrap; background: var(--card); border-radius: 6px; }
+pre { margin: .3rem 0; padding: .5rem .75rem; white-space: pre-wrap; word-break: break-all; background: var(--card); border-radius: 6px; }
 header { padding: .8rem 1rem; background: var(--card); border-left: 6px solid var(--risk); border-radius: 6px; }
 header p { margin: .4rem 0 0; max-width: none; color: var(--ink); } header + h2 { margin-top: 1.25rem; }
 .badge { display: inline-block; flex: none; padding: 0 .6em; border: 1.5px solid; border-radius: 1em; color: var(--risk); font-size: .85rem; font-weight: 600; }

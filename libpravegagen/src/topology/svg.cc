@@ -49,7 +49,7 @@ std::string card_text(const Part& part, const Card& card, std::size_t index) {
   out += box("card", card.x, card.y, card.width, card.height, 10) + "\n";
   const double left = card.x + kCardPadding;
   const double right = card.x + card.width - kCardPadding;
-  if (part.is_changed) out += box("mark", left, card.y - 11, 76, 19, 9.5) + text("mark", left + 38, card.y + 2.5, "changed");
+  if (part.is_changed) out += box("mark", card.x - 3, card.y - 11, 70, 19, 9.5) + text("mark", card.x + 32, card.y + 2.5, "changed");
   for (const CardLine& line : card.lines) {
     const double y = card.y + line.y;
     const bool is_pod = line.style == "pod";
