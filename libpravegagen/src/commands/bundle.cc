@@ -31,7 +31,10 @@ BundleObject helm_test(const Value& job) {
 
 std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
   std::vector<std::string> out;
-  for (const Diagnostic& one : diagnostics.all()) out.push_back(code_text(one.code) + one.path.text());
+  for (const Diagnostic& one : diagnostics.all()) {
+    // A chart keeps its value networkPolicy.enabled despite this warning, because the user's own NetworkPolicy can admit the clients.
+    if (one.path.text() != "spec.networkPolicyPeers") out.push_back(code_text(one.code) + one.path.text());
+  }
   std::sort(out.begin(), out.end());
   return out;
 }

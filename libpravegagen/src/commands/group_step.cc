@@ -11,6 +11,7 @@
 #include "program/metadata.h"
 #include "reconcile/conditions.h"
 #include "reconcile/ownership.h"
+#include "reconcile/requests.h"
 #include "reconcile/resource_status.h"
 #include "reconcile/writes.h"
 #include "text/trim.h"
@@ -31,9 +32,7 @@ Value event_about(const Value& resource, std::string_view type, std::string_view
 class GroupReconciler {
  public:
   GroupReconciler(const ResourceGroup& group, const NamespaceState& space)
-      : group_(group), space_(space), id_(group_id(group)), progress_(space.answers.progress("progress/" + id_)), live_(space.objects) {
-    for (const GroupMember& member : group) is_first_sight_ = is_first_sight_ && !has_our_status(member.resource);
-  }
+      : group_(group), space_(space), id_(group_id(group)), progress_(space.answers.progress("progress/" + id_)), live_(space.objects) {}
 
   NextStep step() {
     if (std::optional<NextStep> out = yield_to_upstream()) return std::move(*out);
@@ -52,6 +51,7 @@ class GroupReconciler {
       out.progress = progress_;
       if (out.state == State::wait) return out;
     }
+    if (is_paused) out.writes = {};
     if (is_paused && out.state != State::done) pause(out);
     // These writes change the resources, so they cannot follow a write of the status.
     if (out.state == State::write && out.action.is_null()) return out;
@@ -65,14 +65,12 @@ class GroupReconciler {
   }
 
  private:
-  [[nodiscard]] static const Value& recorded(const GroupMember& member, std::string_view key) {
-    return at(member.resource, {"status", "pravegagen", key});
-  }
+  [[nodiscard]] static bool has_record(const GroupMember& member) { return !recorded(member.resource, "mode").is_null(); }
 
-  // An upstream operator that starts again replaces the status or restores its finalizer.
+  // An upstream operator that starts again drops our status fields, or restores its finalizer.
   std::optional<NextStep> yield_to_upstream() const {
     for (const GroupMember& member : group_) {
-      if (has_our_status(member.resource) && !has_upstream_finalizer(member.resource)) continue;
+      if (!at(member.resource, {"status", "observedGeneration"}).is_null() && !has_upstream_finalizer(member.resource)) continue;
       Snapshot deployments;
       space_.answers.read({"apps/v1", "Deployment", {}, {}, Tolerate::not_found_or_forbidden}, deployments);
       if (!deployments.is_complete()) return incomplete_step(std::move(deployments));
@@ -93,7 +91,6 @@ class GroupReconciler {
     if (step.state != State::blocked) step.reason = "Paused";
     step.state = State::blocked;
     step.message += concat({step.message.empty() ? "" : ". ", "The annotation pravegagen.io/paused stops all changes"});
-    step.writes = {};
     step.progress = progress_;
   }
 
@@ -101,7 +98,7 @@ class GroupReconciler {
     if (const std::vector<std::string> modes = annotation_values(group_, "mode"); !modes.empty()) return modes.front();
     if (const std::string_view mode = space_.config.text_at("mode"); !mode.empty()) return std::string(mode);
     for (const std::string_view mode : {"operator", "hardened"}) {
-      if (std::ranges::any_of(group_, [&](const GroupMember& member) { return recorded(member, "mode") == Value(mode); }))
+      if (std::ranges::any_of(group_, [&](const GroupMember& member) { return recorded(member.resource, "mode") == Value(mode); }))
         return std::string(mode);
     }
     return comes_from_upstream(group_, space_.objects) ? "operator" : "hardened";
@@ -146,44 +143,6 @@ class GroupReconciler {
     return blocked_step("InvalidSpec", diagnostic_text(*first) + (others == 0 ? "" : ". Other errors: " + std::to_string(others)));
   }
 
-  // The servers read these Secrets only at startup. The UID prevents guessing a password from the digest.
-  std::string secrets_digest(Snapshot& snapshot) const {
-    std::string text;
-    for (const GroupMember& member : group_) {
-      const Value& authentication = at(member.resource, {"spec", "authentication"});
-      for (const std::string_view field : {"passwordAuthSecret", "controllerTokenSecret", "segmentStoreTokenSecret"}) {
-        if (authentication.text_at(field).empty() || !(at(authentication, "enabled") == Value(true))) continue;
-        const std::size_t count = snapshot.objects.size();
-        space_.answers.read({"v1", "Secret", space_.name, authentication.text_at(field)}, snapshot);
-        if (snapshot.objects.size() == count) continue;
-        text += concat({metadata_text(snapshot.objects.back().tree, "uid"), compact_json(at(snapshot.objects.back().tree, "data"))});
-        snapshot.objects.pop_back();
-      }
-    }
-    return text.empty() ? text : checksum(text);
-  }
-
-  [[nodiscard]] std::vector<std::string> requested_restarts(const std::string& secrets) const {
-    std::vector<std::string> out;
-    for (const GroupMember& member : group_) {
-      const Value& resource = member.resource;
-      const bool is_triggered =
-          at(resource, {"spec", "triggerRollingRestart"}) == Value(true) && recorded(member, "restartTriggered").is_null();
-      const bool has_new_secrets =
-          !secrets.empty() && !recorded(member, "secrets").is_null() && !(recorded(member, "secrets") == Value(secrets));
-      const bool restarts_all = annotation(resource, "restart") == "true" || ((is_triggered || has_new_secrets) && !is_first_sight_);
-      if (!restarts_all) continue;
-      if (resource.text_at("kind") == "PravegaCluster") {
-        out.insert(out.end(), {"segment-store", "controller"});
-      } else {
-        out.emplace_back(resource.text_at("kind") == "ZookeeperCluster" ? "zookeeper" : "bookie");
-      }
-    }
-    std::ranges::copy_if(annotation_values(group_, "restart"), std::back_inserter(out),
-                         [](const std::string& one) { return one != "true"; });
-    return out;
-  }
-
   static std::vector<Stage> stream_check_stages(const Run& run) {
     std::vector<Stage> out;
     for (const Value& tree : stream_check_jobs(run)) {
@@ -213,7 +172,7 @@ class GroupReconciler {
     std::vector<ComparedObject> rendered = compared_objects(run.graph);
     Snapshot snapshot;
     space_.answers.read_for(rendered, snapshot);
-    const std::string secrets = secrets_digest(snapshot);
+    for (const GroupMember& member : group_) requests_.push_back(requests_of(member.resource, space_.answers, snapshot));
     if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
     live_ = std::move(snapshot.objects);
     if (const std::string conflict = set_owners(rendered, live_); !conflict.empty()) {
@@ -223,29 +182,31 @@ class GroupReconciler {
     const ObjectIndex index(live_);
     const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
     if (std::optional<NextStep> out = await_pravega(rendered, runs)) return std::move(*out);
-    const bool is_running = std::ranges::any_of(rendered, runs);
-    // A cluster that runs before pravegagen first sees it must not restart just because of the new operator.
-    is_settled_ = is_first_sight_
-                      ? is_running && progress_.is_null() && annotation_values(group_, "mode").empty()
-                      : std::ranges::all_of(group_, [&](const GroupMember& one) { return recorded(one, "input") == Value(input_digest_); });
+    // A cluster that runs before pravegagen has recorded anything about it must not restart just because of the new operator.
+    is_settled_ = true;
+    for (std::size_t i = 0; i < group_.size(); ++i) {
+      const Value& resource = group_[i].resource;
+      const bool is_running = std::ranges::any_of(rendered, [&](const ComparedObject& one) {
+        return runs(one) && resource_title(one.node->origin->root) == resource_title(resource);
+      });
+      is_settled_ = is_settled_ && (has_record(group_[i]) ? recorded(resource, "input") == Value(input_digest_)
+                                                          : is_running && annotation_values(group_, "mode").empty());
+      if (has_record(group_[i]) && is_running) add_pending_requests(resource, requests_[i], options.restart, options.replace);
+    }
     options.accepted = annotation_values(group_, "accept");
-    if (is_running) options.restart = requested_restarts(secrets);
-    if (is_running) options.replace = annotation_values(group_, "replace");
-    const bool has_requests = !options.restart.empty() || !options.replace.empty();
+    Value::List marks = mode_marks(rendered, live_, run.mode == Mode::operators);
     NextInput input{sources_, options, run, std::move(rendered), live_, progress_, seconds_of(space_.now).value_or(0)};
     if (!is_settled_ && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
-    input.tolerated = recorded(group_.front(), "tolerated");
-    input.requires_approval = is_settled_ && !has_requests;
-    input.approval = join(annotation_values(group_, "approve"), ",");
+    input.tolerated = recorded(group_.front().resource, "tolerated");
+    input.requires_approval = is_settled_;
+    input.approvals = annotation_values(group_, "approve");
+    if (!options.restart.empty() || !options.replace.empty()) input.request_id = compact_json(requests_);
     NextStep out = next_step(std::move(input), diagnostics_);
     if (diagnostics_.has_errors()) return invalid_step();
     has_plan_ = out.reason != "DataLoss" && out.reason != "Forbidden";
-    if (out.has_finished_plan || is_first_sight_ || !is_running) secrets_ = secrets;
-    if (Value::List writes = out.has_finished_plan ? remove_requests() : Value::List(); !writes.empty()) {
-      return {.state = State::write, .writes = std::move(writes), .progress = std::move(out.progress)};
-    }
-    // After a finished restart, a later request must start a new plan, although it has the same target.
-    if (out.state == State::done && !has_requests) out.progress = {};
+    if (out.state != State::done) return out;
+    out.progress = {};  // From here on, the status records what is complete.
+    out.writes = std::move(marks);
     return out;
   }
 
@@ -259,16 +220,6 @@ class GroupReconciler {
     if (mode_ != "hardened" || warning == diagnostics_.all().end() || std::ranges::none_of(rendered, is_new_bookie)) return std::nullopt;
     return NextStep{
         .state = State::wait, .reason = "WaitingForPravegaCluster", .message = diagnostic_text(*warning), .components = {"bookie"}};
-  }
-
-  [[nodiscard]] Value::List remove_requests() const {
-    Value::List out;
-    for (const GroupMember& member : group_) {
-      if (annotation(member.resource, "restart").empty() && annotation(member.resource, "replace").empty()) continue;
-      out.push_back(metadata_write(member.resource, "annotations",
-                                   Value::map({{"pravegagen.io/restart", Value()}, {"pravegagen.io/replace", Value()}})));
-    }
-    return out;
   }
 
   NextStep delete_members() {
@@ -297,11 +248,27 @@ class GroupReconciler {
     const std::string target = "delete " + join(titles, ",");
     if (progress.text_at("target") != target || progress.find("actions") == nullptr) {
       TeardownInput input{rendered, cluster_metadata(run, rendered), true};
-      std::erase_if(input.objects, [&](const ComparedObject& object) {
+      const auto is_kept = [&](const ComparedObject& object) {
         return std::ranges::count(titles, resource_title(object.node->origin->root)) == 0;
+      };
+      std::erase_if(input.objects, is_kept);
+      keep_owned(input.objects, live_);
+      std::erase_if(input.metadata, [&](const ClusterMetadata& one) {
+        return std::ranges::none_of(input.objects, [&](const ComparedObject& object) {
+          return resource_title(object.node->origin->root) == "PravegaCluster/" + one.cluster;
+        });
       });
-      std::erase_if(input.metadata,
-                    [&](const ClusterMetadata& one) { return std::ranges::count(titles, "PravegaCluster/" + one.cluster) == 0; });
+      for (const ClusterMetadata& metadata : input.metadata) {
+        if (metadata.ensemble == nullptr || !is_kept(*metadata.ensemble)) continue;
+        const ComparedObject* ensemble = ObjectIndex(live_).find(*metadata.ensemble);
+        if (ensemble != nullptr && !is_being_deleted(ensemble->tree)) continue;
+        return blocked_step(
+            "DeletionBlocked",
+            concat({"ZooKeeper has stopped, for example because of a foreground deletion, so the metadata of PravegaCluster/",
+                    metadata.cluster,
+                    " cannot be deleted. Set pravegagen.io/delete-data on the ZookeeperCluster to delete all of its data, or remove that "
+                    "annotation to keep all data"}));
+      }
       progress = Value::map({{"target", target}, {"actions", action_list(teardown(input))}});
     }
     Verdict verdict{};
@@ -313,23 +280,20 @@ class GroupReconciler {
     return out;
   }
 
-  // The operator's memory across restarts. None of it describes a plan.
-  [[nodiscard]] Value record_for(const GroupMember& member, const NextStep& step) const {
+  // Returns the new status.pravegagen of a member. None of it describes a plan.
+  [[nodiscard]] Value record_for(std::size_t index, const NextStep& step) const {
+    const GroupMember& member = group_[index];
     Value record = at(member.resource, {"status", "pravegagen"});
     if (!has_plan_) return record;
     const bool is_done = step.state == State::done;
+    Value::List servers;
+    for (const std::size_t other : member.dependencies) servers.push_back(resource_title(group_[other].resource));
     record.set("mode", mode_);
-    record.erase("input");
-    if (is_settled_ || is_done) record.set("input", input_digest_);
-    if (is_done) record.set("tolerated", step.tolerated.empty() ? Value() : step.tolerated);
-    if (secrets_ && member.resource.text_at("kind") == "PravegaCluster")
-      record.set("secrets", secrets_->empty() ? Value() : Value(*secrets_));
-    if (!(at(member.resource, {"spec", "triggerRollingRestart"}) == Value(true))) {
-      record.erase("restartTriggered");
-    } else if (secrets_) {
-      record.set("restartTriggered", true);
-    }
-    erase_if(record.members(), [](const Member& entry) { return entry.value.is_null(); });
+    record.set("uses", std::move(servers));
+    record.set("input", is_settled_ || is_done ? Value(input_digest_) : Value());
+    record.set("handled", handled_requests(member.resource, requests_[index], step.has_finished_plan || !has_record(member)));
+    if (is_done) record.set("tolerated", step.tolerated);
+    erase_if(record.members(), [](const Member& entry) { return entry.value.empty(); });
     return record;
   }
 
@@ -354,10 +318,10 @@ class GroupReconciler {
   void report(NextStep& step) const {
     Value::List writes;
     bool is_announced = step.state != State::write;
-    for (const GroupMember& member : group_) {
-      const Value& resource = member.resource;
+    for (std::size_t i = 0; i < group_.size(); ++i) {
+      const Value& resource = group_[i].resource;
       Value status = resource_status(resource, step, live_, space_.now);
-      if (Value record = record_for(member, step); !record.empty()) status.set("pravegagen", std::move(record));
+      if (Value record = record_for(i, step); !record.empty()) status.set("pravegagen", std::move(record));
       add_events(resource, status, step);
       if (!is_announced && affects(step.action.text_at("component"), resource)) {
         step.events.push_back(event_about(resource, "Normal", "Updating", step.action.text_at("what")));
@@ -376,15 +340,14 @@ class GroupReconciler {
   const NamespaceState& space_;
   std::string id_;
   Value progress_;
-  bool is_first_sight_ = true;  // No member has a status from pravegagen.
   std::vector<Source> sources_;
   Diagnostics diagnostics_;
   std::vector<ComparedObject> live_;
   std::string mode_;
   std::string input_digest_;
-  bool is_settled_ = false;             // The cluster has matched this input before, so a new difference was not requested.
-  bool has_plan_ = false;               // The input is valid, and its plan has no blocker.
-  std::optional<std::string> secrets_;  // The digest of the Secrets. It is set if no restart is pending.
+  bool is_settled_ = false;  // The cluster has matched this input before, so a new difference was not requested.
+  bool has_plan_ = false;    // The input is valid, and its plan has no blocker.
+  Value::List requests_;     // One entry for each member.
 };
 
 }  // namespace

@@ -59,8 +59,8 @@ class Stepper {
     for (const ComparedObject& object : input_.rendered) text += compact_json(object.tree);
     rendered_digest_ = checksum(text);
     const CompileOptions& options = input_.options;
-    const std::string target =
-        checksum(concat({rendered_digest_, join(options.restart, ","), ";", join(options.replace, ","), ";", join(options.accepted, ",")}));
+    const std::string target = checksum(concat({rendered_digest_, input_.request_id, join(options.restart, ","), ";",
+                                                join(options.replace, ","), ";", join(options.accepted, ",")}));
     if (progress_.text_at("target") != target) progress_ = Value::map({{"target", target}, {"tolerated", input_.tolerated}});
   }
 
@@ -153,13 +153,16 @@ class Stepper {
     if (diagnostics_.has_errors()) return {};
     std::vector<Stage>& stages = plan.stages.stages;
     if (!has_finished() && plan.stages.blockers.empty()) stages.insert(stages.end(), input_.checks.begin(), input_.checks.end());
-    NextStep out = first_step(plan.stages);
+    // A requested restart needs no approval, but it does not approve other changes to the pods.
+    const auto changes_workload = [](const ObjectDifference& difference) { return is_workload(difference.object); };
+    const bool is_requested = has_requests() && std::ranges::none_of(plan.differences, changes_workload);
+    NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
     if (out.state == State::done) out.message = std::move(tolerated);
     out.plan = plan_value(plan);
     return out;
   }
 
-  NextStep first_step(const Stages& plan) {
+  NextStep first_step(const Stages& plan, bool requires_approval) {
     if (!plan.blockers.empty()) {
       const Blocker& first = plan.blockers.front();
       const bool loses_data = first.risk == Risk::data_loss;
@@ -173,7 +176,7 @@ class Stepper {
       return {};
     }
     const auto restarts = std::ranges::find_if(plan.stages, [](const Stage& stage) { return stage.risk != Risk::none; });
-    if (input_.requires_approval && restarts != plan.stages.end() && input_.approval != rendered_digest_) {
+    if (requires_approval && restarts != plan.stages.end() && std::ranges::count(input_.approvals, rendered_digest_) == 0) {
       return {
           .state = State::blocked,
           .reason = "ApprovalRequired",

@@ -24,8 +24,9 @@ struct NextInput {
 
   std::vector<Stage> checks = {};  // These stages follow the plan.
   Value tolerated = {};            // The initial value of NextStep::tolerated.
-  bool requires_approval = false;  // A plan that restarts pods is blocked unless `approval` is the digest of the rendered objects.
-  std::string approval = {};
+  bool requires_approval = false;  // A change that restarts pods is blocked unless the digest of the rendered objects is approved.
+  std::vector<std::string> approvals = {};
+  std::string request_id = {};  // If it changes, the options `restart` and `replace` act again.
 };
 
 [[nodiscard]] reconcile::NextStep next_step(NextInput input, Diagnostics& diagnostics);

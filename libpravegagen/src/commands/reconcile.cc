@@ -74,7 +74,8 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
   NamespaceState space{answers,         name, now, Value(Value::Map()), {}, std::ranges::any_of(snapshot.objects, is_deleted_namespace),
                        snapshot.objects};
   read_config(sources, input_count, snapshot.objects, space, diagnostics);
-  for (const ResourceGroup& group : resource_groups(resources)) add(group_id(group), group_step(group, space));
+  for (const ResourceGroup& group : resource_groups(resources, space.config.text_at("clusterDomain")))
+    add(group_id(group), group_step(group, space));
   if (!reads.empty()) return Value::map({{"reads", std::move(reads)}});
   return steps.empty() ? Value(Value::Map()) : Value::map({{"steps", std::move(steps)}});
 }

@@ -12,8 +12,10 @@
 #include "plan/gates.h"
 #include "plan/kubectl.h"
 #include "plan/references.h"
+#include "program/metadata.h"
 #include "resources/object_names.h"
 #include "schema/value_text.h"
+#include "text/trim.h"
 #include "value/json_writer.h"
 
 namespace pvg {
@@ -35,6 +37,13 @@ constexpr auto kRestartNames = std::to_array<RestartName>({
 
 // The value of the annotation between the change of a Certificate and the start of the restart.
 constexpr std::string_view kAwaitsCertificate = "certificate";
+
+// The value of --restart is COMPONENT, or COMPONENT/NAME for the pods of one custom resource.
+bool names_workload(std::string_view value, const ComparedObject& object) {
+  const auto known = std::ranges::find(kRestartNames, object.node->component, &RestartName::component);
+  if (!is_workload(object) || known == kRestartNames.end()) return false;
+  return value == known->name || value == concat({known->name, "/", metadata_text(object.node->origin->root, "name")});
+}
 
 Step step_on(Operation operation, const ComparedObject& object, Value details = {}) {
   return {operation, object.api_version, object.kind, object.namespace_, object.name, {}, std::move(details)};
@@ -111,8 +120,8 @@ class RestartFinder {
       return Restart{" so that they advertise their names under Service/" + std::string(governing_service(workload))};
     }
     if (!restart_annotation(workload, state_).empty()) return Restart{", continuing an interrupted restart"};
-    const std::string_view name = std::ranges::find(kRestartNames, workload.node->component, &RestartName::component)->name;
-    if (before != nullptr && std::ranges::count(input_.restart, name) > 0) return Restart{};
+    const auto is_named = [&](const std::string& value) { return names_workload(value, workload); };
+    if (before != nullptr && std::ranges::any_of(input_.restart, is_named)) return Restart{};
     return std::nullopt;
   }
 
@@ -174,15 +183,16 @@ class RestartFinder {
 
 void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
   for (const std::string& name : input.restart) {
-    const auto known = std::ranges::find(kRestartNames, name, &RestartName::name);
-    const auto is_meant = [&](const ComparedObject& object) { return is_workload(object) && object.node->component == known->component; };
+    const auto known = std::ranges::find(kRestartNames, split(name, '/').front(), &RestartName::name);
+    const auto is_meant = [&](const ComparedObject& object) { return names_workload(name, object); };
     Diagnostic problem;
     problem.code = Code::unknown_question;
     if (known == kRestartNames.end()) {
       problem.message = "cannot restart " + quoted(name) + ", because it is not a component";
       problem.hint = "use zookeeper, bookie, segment-store or controller";
     } else if (std::ranges::none_of(input.after, is_meant)) {
-      problem.message = "cannot restart " + name + ", because the input contains no " + std::string(known->kind);
+      problem.message =
+          "cannot restart " + name + ", because the input contains no " + (name == known->name ? "" : "such ") + std::string(known->kind);
       problem.hint = "add the " + std::string(known->kind) + " to the input, or remove --restart=" + name;
     } else if (input.before.empty()) {
       problem.message = "cannot restart " + name + ", because the plan is for a first installation";

@@ -20,7 +20,8 @@ namespace {
 // Evaluates one action. Verdict::finished means that this action is complete.
 class ActionRun {
  public:
-  ActionRun(Value& action, const std::vector<ComparedObject>& live) : action_(action), live_(live), target_(at(action, "object")) {
+  ActionRun(Value& action, const std::vector<ComparedObject>& live, bool accepts_missing_pods)
+      : action_(action), live_(live), target_(at(action, "object")), accepts_missing_pods_(accepts_missing_pods) {
     object_ = find(target_.text_at("kind"), target_.text_at("namespace"), target_.text_at("name"));
     const std::string_view uid = target_.text_at("uid");
     if (!uid.empty() && uid != metadata_text(object_, "uid")) object_ = Value();
@@ -154,6 +155,14 @@ class ActionRun {
                              {"command", Value::list({"bash", "-c", action_.text_at("script")})}}));
   }
 
+  // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
+  Outcome delete_pod(const Value& one) {
+    for (std::int64_t i = 0; i < integer_at(object_, {"spec", "replicas"}) && is_pod_ready(one) && !accepts_missing_pods_; ++i) {
+      if (!is_pod_ready(pod(i))) return await_pod(i);
+    }
+    return write_and_repeat(delete_write(one, "Background"));
+  }
+
   Outcome replace_pods(bool only_broken) {
     if (std::string state = observation_state(object_); !state.empty()) return await(std::move(state));
     const std::int64_t first = integer_at(action_, {"first"});
@@ -166,8 +175,8 @@ class ActionRun {
         // A replacement can have the old revision again, so each broken pod is deleted only once.
         const std::string key = "deleted" + std::to_string(ordinal);
         if (only_broken && action_.find(key) != nullptr) continue;
-        action_.set(key, true);
-        return write_and_repeat(delete_write(one, "Background"));
+        if (only_broken) action_.set(key, true);
+        return delete_pod(one);
       }
       if (!only_broken && !is_pod_ready(one)) return await_pod(ordinal);
     }
@@ -194,7 +203,7 @@ class ActionRun {
     for (std::int64_t i = replicas - 1; i >= 0; --i) {
       const Value one = pod(i);
       const bool is_old = !one.is_null() && !is_being_deleted(one) && std::ranges::count(old_pods, metadata_text(one, "uid")) > 0;
-      if (is_old) return write_and_repeat(delete_write(one, "Background"));
+      if (is_old) return delete_pod(one);
       if (!is_pod_ready(one)) return await_pod(i);
       if (integer_at(object_, {"status", "availableReplicas"}) < ready) return await("A pod has not been ready for minReadySeconds yet");
     }
@@ -216,6 +225,7 @@ class ActionRun {
   const std::vector<ComparedObject>& live_;
   Value target_;
   Value object_;  // Null if the object does not exist, or if its UID differs from the UID in the plan.
+  bool accepts_missing_pods_;
   bool repeats_ = false;
 };
 
@@ -242,7 +252,7 @@ Outcome advance(Value::List& actions, const std::vector<ComparedObject>& live, b
   std::size_t complete = 0;
   while (complete < actions.size() && out.verdict == Verdict::finished) {
     Value& action = actions[complete];
-    ActionRun run(action, live);
+    ActionRun run(action, live, accepts_missing_pods);
     const bool is_condition = action.text_at("operation") == "skipIfGone";
     if (is_condition && run.is_gone()) skipped_stage = at(action, "number");
     const bool is_skipped =

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "compare/live_objects.h"
+#include "compare/workload_change.h"
 #include "graph/images.h"
 #include "program/metadata.h"
 #include "reconcile/conditions.h"
@@ -30,6 +31,29 @@ bool is_member_uid(const ResourceGroup& group, std::string_view uid) {
   return std::ranges::any_of(group, [&](const GroupMember& member) { return metadata_text(member.resource, "uid") == uid; });
 }
 
+const Value& controller_reference(const Value& object) {
+  static const Value kNoOwner;
+  for (const Value& owner : items(at(object, {"metadata", "ownerReferences"}))) {
+    if (at(owner, "controller") == Value(true)) return owner;
+  }
+  return kNoOwner;
+}
+
+// The name of a cluster-scoped object joins a namespace and a resource name, so two namespaces can produce the same name.
+std::string_view served_namespace(const Value& object) {
+  const Value::List& subjects = items(at(object, "subjects"));
+  return (subjects.empty() ? at(object, {"spec", "claimRef"}) : subjects.front()).text_at("namespace");
+}
+
+bool serves_other_namespace(const ComparedObject& rendered, const ComparedObject& live) {
+  return rendered.namespace_.empty() && !served_namespace(live.tree).empty() &&
+         served_namespace(live.tree) != served_namespace(rendered.tree);
+}
+
+bool is_owned_by_origin(const ComparedObject& rendered, const ComparedObject& live) {
+  return controller_reference(live.tree).text_at("uid") == metadata_text(rendered.node->origin->root, "uid");
+}
+
 }  // namespace
 
 std::string upstream_operator(const Value& resource, const std::vector<ComparedObject>& deployments) {
@@ -52,6 +76,7 @@ bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedO
     const Value& resource = member.resource;
     if (has_upstream_finalizer(resource) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource))) return true;
     for (const ComparedObject& workload : objects) {
+      if (annotation(workload.tree, kOperatorModeMark) == resource_title(resource)) return true;
       const ClusterName cluster = cluster_of(workload);
       const bool is_hardened =
           at(workload.tree, {"spec", "template", "metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
@@ -65,34 +90,69 @@ bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedO
 
 std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
   const ObjectIndex index(live);
-  std::string conflict;
   for (ComparedObject& object : rendered) {
-    if (object.namespace_.empty() || is_data(object)) continue;
-    Value owner = reference_to(object.node->origin->root);
-    owner.erase("namespace");
-    owner.set("controller", true);
-    owner.set("blockOwnerDeletion", true);
     const ComparedObject* same = index.find(object);
-    Value::List owners = same == nullptr ? Value::List() : items(at(same->tree, {"metadata", "ownerReferences"}));
-    const auto* const controller =
-        std::ranges::find(std::as_const(owners), Value(true), [](const Value& one) { return at(one, "controller"); });
-    if (controller == std::as_const(owners).end()) {
-      erase_if(owners, [&](const Value& one) { return one.text_at("uid") == owner.text_at("uid"); });
-      owners.push_back(std::move(owner));
-    } else if (controller->text_at("uid") != owner.text_at("uid")) {
-      // Several ZookeeperClusters can name the same ServiceAccount. It stays as the first one created it.
-      if (object.kind == "ServiceAccount") {
-        Value shared = same->tree;
+    if (same != nullptr && serves_other_namespace(object, *same)) {
+      return concat({object.kind, "/", object.name, " is used by namespace ", served_namespace(same->tree)});
+    }
+    if (object.namespace_.empty() || is_data(object)) continue;
+    const Value current = same == nullptr ? Value() : same->tree;
+    const Value& controller = controller_reference(current);
+    Value::List owners = items(at(current, {"metadata", "ownerReferences"}));
+    if (same == nullptr || !is_owned_by_origin(object, *same)) {
+      const bool is_generated = at(current, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
+      // A ZookeeperCluster can name the ServiceAccount of a user or of another ZookeeperCluster. That account stays as it is.
+      if (same != nullptr && object.kind == "ServiceAccount" && (!controller.is_null() || !is_generated)) {
+        Value shared = current;
         strip_server_fields(shared, object.tree);
         object.tree = std::move(shared);
-      } else if (conflict.empty()) {
-        conflict = concat({object.kind, "/", object.name, " belongs to ", controller->text_at("kind"), "/", controller->text_at("name"),
-                           " with UID ", controller->text_at("uid")});
+        continue;
       }
+      if (!controller.is_null()) {
+        return concat({object.kind, "/", object.name, " belongs to ", controller.text_at("kind"), "/", controller.text_at("name"),
+                       " with UID ", controller.text_at("uid")});
+      }
+      Value owner = reference_to(object.node->origin->root);
+      owner.erase("namespace");
+      owner.set("controller", true);
+      owner.set("blockOwnerDeletion", true);
+      erase_if(owners, [&](const Value& one) { return one.text_at("uid") == owner.text_at("uid"); });
+      owners.push_back(std::move(owner));
     }
     object.tree.find("metadata")->set("ownerReferences", std::move(owners));
   }
-  return conflict;
+  return {};
+}
+
+void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  const ObjectIndex index(live);
+  std::vector<const Document*> strangers;
+  std::erase_if(rendered, [&](const ComparedObject& object) {
+    const ComparedObject* same = index.find(object);
+    if (same == nullptr) return false;
+    const bool has_owner = !object.namespace_.empty() && !is_data(object);
+    const bool is_foreign = has_owner ? !is_owned_by_origin(object, *same) : serves_other_namespace(object, *same);
+    if (is_foreign && (is_workload(object) || !has_owner)) strangers.push_back(object.node->origin);
+    return is_foreign;
+  });
+  std::erase_if(rendered, [&](const ComparedObject& object) { return std::ranges::count(strangers, object.node->origin) > 0; });
+}
+
+Value::List mode_marks(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, bool is_operator_mode) {
+  Value::List out;
+  for (const ComparedObject& set : rendered) {
+    const std::string mark = is_operator_mode ? resource_title(set.node->origin->root) : "";
+    for (const std::string& claim_template : claim_templates(set)) {
+      const std::string first_claim = concat({claim_template, "-", set.name, "-0"});
+      for (const ComparedObject& claim : live) {
+        if (claim.name != first_claim || claim.kind != "PersistentVolumeClaim" || annotation(claim.tree, kOperatorModeMark) == mark)
+          continue;
+        const std::string key = concat({kAnnotationPrefix, kOperatorModeMark});
+        out.push_back(metadata_write(claim.tree, "annotations", Value::map({{key, mark.empty() ? Value() : Value(mark)}})));
+      }
+    }
+  }
+  return out;
 }
 
 // Bookies cannot start with their volumes after their metadata is deleted, so they follow their PravegaCluster.

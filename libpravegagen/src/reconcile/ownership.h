@@ -12,12 +12,20 @@ namespace pvg::reconcile {
 // Returns "NAMESPACE/NAME" of a running upstream operator that watches the resource, or an empty string.
 [[nodiscard]] std::string upstream_operator(const Value& resource, const std::vector<ComparedObject>& deployments);
 
-// Returns whether a resource has the finalizer, the status or the workloads of an upstream operator.
+// Returns whether a resource has the finalizer, the status, the workloads or the volumes of an upstream operator.
 [[nodiscard]] bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedObject>& objects);
 
 // Makes each resource the owner of its rendered objects, so that Kubernetes deletes them with it. Volumes get no owner. Returns a
 // description of a live object that another owner controls, or an empty string.
 [[nodiscard]] std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
+
+// Removes the rendered objects that a teardown must not delete, because the live object does not belong to their resource. If that is a
+// workload, it removes all objects of the resource, including the volumes.
+void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
+
+// Returns the patches that record the mode on the PVCs, so that a recreated resource gets the same mode.
+[[nodiscard]] Value::List mode_marks(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
+                                     bool is_operator_mode);
 
 // Returns whether the user has asked to delete the data together with this member.
 [[nodiscard]] bool deletes_data(const ResourceGroup& group, std::size_t index);

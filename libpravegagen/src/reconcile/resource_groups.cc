@@ -20,30 +20,40 @@ bool has_finalizer_with_prefix(const Value& resource, std::string_view prefix) {
 }
 
 // Returns the indexes of the resources that each resource connects to.
-std::vector<std::vector<std::size_t>> dependencies_of(const std::vector<Value>& resources) {
+std::vector<std::vector<std::size_t>> dependencies_of(const std::vector<Value>& resources, std::string_view cluster_domain) {
   std::vector<Document> documents;
   for (const Value& resource : resources) {
     documents.push_back({0, static_cast<std::uint32_t>(documents.size()), with_span(input_document(resource), {}), {}});
   }
   Diagnostics reported_by_each_group;
   Program program = decode_program({{"", ""}}, documents, Mode::hardened, UnknownFields::keep, reported_by_each_group);
-  const Links links = link(program, Mode::hardened, "cluster.local", reported_by_each_group);
+  const Links links = link(program, Mode::hardened, cluster_domain.empty() ? "cluster.local" : cluster_domain, reported_by_each_group);
   std::vector<std::vector<std::size_t>> out(resources.size());
-  const auto add = [&](const auto& from, const auto* to) {
-    if (to != nullptr) out[from.document->index].push_back(to->document->index);
+  // Without an address, a resource keeps its recorded servers when the namespace gets a second cluster of that kind.
+  const auto add = [&](const auto& from, const auto* to, std::string_view kind, std::string_view field) {
+    const Value& resource = resources[from.document->index];
+    const auto previous = std::ranges::find_if(resources, [&](const Value& one) {
+      return one.text_at("kind") == kind && std::ranges::count(items(recorded(resource, "uses")), Value(resource_title(one))) > 0;
+    });
+    if (previous != resources.end() && at(resource, "spec").text_at(field).empty()) {
+      out[from.document->index].push_back(static_cast<std::size_t>(previous - resources.begin()));
+    } else if (to != nullptr) {
+      out[from.document->index].push_back(to->document->index);
+    }
   };
-  for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) add(program.bookkeeper[i], links.bookkeeper[i].zookeeper);
+  for (std::size_t i = 0; i < program.bookkeeper.size(); ++i)
+    add(program.bookkeeper[i], links.bookkeeper[i].zookeeper, "ZookeeperCluster", "zookeeperUri");
   for (std::size_t i = 0; i < program.pravega.size(); ++i) {
-    add(program.pravega[i], links.pravega[i].zookeeper);
-    add(program.pravega[i], links.pravega[i].bookkeeper);
+    add(program.pravega[i], links.pravega[i].zookeeper, "ZookeeperCluster", "zookeeperUri");
+    add(program.pravega[i], links.pravega[i].bookkeeper, "BookkeeperCluster", "bookkeeperUri");
   }
   return out;
 }
 
 }  // namespace
 
-std::vector<ResourceGroup> resource_groups(const std::vector<Value>& resources) {
-  const std::vector<std::vector<std::size_t>> dependencies = dependencies_of(resources);
+std::vector<ResourceGroup> resource_groups(const std::vector<Value>& resources, std::string_view cluster_domain) {
+  const std::vector<std::vector<std::size_t>> dependencies = dependencies_of(resources, cluster_domain);
   std::vector<std::size_t> leaders(resources.size());  // The first resource of each resource's group.
   std::iota(leaders.begin(), leaders.end(), std::size_t{0});
   for (std::size_t i = 0; i < resources.size(); ++i) {
@@ -72,14 +82,20 @@ std::string_view annotation(const Value& resource, std::string_view name) {
   return trim(at(resource, {"metadata", "annotations"}).text_at(concat({kAnnotationPrefix, name})));
 }
 
-std::vector<std::string> annotation_values(const ResourceGroup& group, std::string_view name) {
+const Value& recorded(const Value& resource, std::string_view key) { return at(resource, {"status", "pravegagen", key}); }
+
+std::vector<std::string> comma_separated(std::string_view list) {
   std::vector<std::string> out;
-  for (const GroupMember& member : group) {
-    for (const std::string_view value : split(annotation(member.resource, name), ',')) {
-      if (!trim(value).empty()) out.emplace_back(trim(value));
-    }
+  for (const std::string_view part : split(list, ',')) {
+    if (!trim(part).empty()) out.emplace_back(trim(part));
   }
   return out;
+}
+
+std::vector<std::string> annotation_values(const ResourceGroup& group, std::string_view name) {
+  std::string all;
+  for (const GroupMember& member : group) all += concat({annotation(member.resource, name), ","});
+  return comma_separated(all);
 }
 
 bool has_upstream_finalizer(const Value& resource) { return has_finalizer_with_prefix(resource, kOperatorFinalizer); }

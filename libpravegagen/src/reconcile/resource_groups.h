@@ -12,6 +12,8 @@
 namespace pvg::reconcile {
 
 inline constexpr std::string_view kAnnotationPrefix = "pravegagen.io/";
+// The value of this annotation on a PVC is the resource that used it in operator mode.
+inline constexpr std::string_view kOperatorModeMark = "operator-mode";
 inline constexpr std::string_view kDataFinalizer = "pravegagen.io/delete-data";
 
 struct GroupMember {
@@ -23,12 +25,18 @@ struct GroupMember {
 using ResourceGroup = std::vector<GroupMember>;
 
 // Invalid resources are grouped too, as far as their addresses can be read.
-[[nodiscard]] std::vector<ResourceGroup> resource_groups(const std::vector<Value>& resources);
+[[nodiscard]] std::vector<ResourceGroup> resource_groups(const std::vector<Value>& resources, std::string_view cluster_domain);
 
 [[nodiscard]] std::string resource_title(const Value& resource);  // "ZookeeperCluster/zk"
 
 // Returns the annotation pravegagen.io/NAME.
 [[nodiscard]] std::string_view annotation(const Value& resource, std::string_view name);
+
+// Returns a member of status.pravegagen, which is the operator's memory across restarts.
+[[nodiscard]] const Value& recorded(const Value& resource, std::string_view key);
+
+// Returns the parts of a list without surrounding white space, and without the empty ones.
+[[nodiscard]] std::vector<std::string> comma_separated(std::string_view list);
 
 // Returns the comma-separated values of that annotation on all members.
 [[nodiscard]] std::vector<std::string> annotation_values(const ResourceGroup& group, std::string_view name);

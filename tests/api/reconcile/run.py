@@ -310,6 +310,7 @@ class OperatorTest(LoopTest):
         stalled = self.condition(ZK, "Stalled")
         self.assertEqual(stalled["reason"], "ApprovalRequired")
         self.assertEqual(self.restarted_pods(lambda: self.annotate(ZK, "approve", "another")), [])
+        self.assertEqual(self.restarted_pods(lambda: self.annotate(ZK, "restart", "true")), [])
         self.assertEqual(len(self.restarted_pods(lambda: self.annotate(ZK, "approve", stalled["message"].rpartition("=")[2]))), 3)
         self.assert_ready(ZK)
 
@@ -327,12 +328,76 @@ class OperatorTest(LoopTest):
         authentication = {"enabled": True, "passwordAuthSecret": "users", "controllerTokenSecret": "keys", "segmentStoreTokenSecret": "keys"}
         self.install(resource(ZK), resource(BK), resource(PV, authentication=authentication))
         pods = sorted(self.cluster.uids("Pod"))
-        for prefix, change in (("bk", lambda: self.annotate(BK, "restart", "true")), ("bk", lambda: self.annotate(BK, "restart", "true")),
+        for prefix, change in (("bk", lambda: self.annotate(BK, "restart", "true")), ("bk", lambda: self.annotate(BK, "restart", "true@2")),
+                               ("pravega-pravega-controller", lambda: self.annotate(PV, "restart", "controller")),
                                ("zk", lambda: self.cluster.patch(*ZK, {"spec": {"triggerRollingRestart": True}})),
                                ("pravega", lambda: self.cluster.patch("Secret", "users", {"data": {"a": "Yg=="}}))):
             self.assertEqual(self.restarted_pods(change), [name for name in pods if name.startswith(prefix)])
             self.assertEqual(self.restarted_pods(self.progress.clear), [])
             self.assert_ready()
+        self.assertEqual(self.restarted_pods(lambda: self.cluster.objects.pop(("Secret", "users"))), [])
+
+    def test_restart_waits_for_a_pod_that_fails_meanwhile(self):
+        self.install(resource(ZK))
+        before = self.cluster.uids("Pod")
+        self.annotate(ZK, "restart", "true")
+        self.run_until(lambda _: self.cluster.uids("Pod").get("zk-2", before["zk-2"]) != before["zk-2"])
+        self.cluster.get("Pod", "zk-0")["spec"]["containers"][0]["image"] = "missing"
+        for _ in range(10):
+            self.step()
+        self.assertEqual(self.cluster.uids("Pod")["zk-1"], before["zk-1"])
+
+    def test_restart_is_limited_to_its_resource(self):
+        self.install(resource(ZK), *(one for name in "ab" for one in (resource((BK[0], f"bk{name}")),
+                                                                      resource((PV[0], f"pv{name}"), bookkeeperUri=f"bk{name}-bookie-headless:3181"))))
+        self.assertEqual({name[:3] for name in self.restarted_pods(lambda: self.annotate((BK[0], "bka"), "restart", "true"))}, {"bka"})
+
+    def test_links_survive_a_second_ensemble_and_another_domain(self):
+        self.options = {"set": ["RenderConfig.spec.clusterDomain=corp.example"]}
+        self.install(resource(ZK, persistence={"reclaimPolicy": "Delete"}), resource(BK, zookeeperUri="zk-client.default.svc.corp.example:2181"), resource(PV))
+        self.install(resource((ZK[0], "solr")))
+        self.assert_ready(ZK, BK, PV, (ZK[0], "solr"))
+        self.cluster.delete(*ZK)
+        self.settle()
+        self.assertEqual(self.condition(ZK, "Stalled")["reason"], "DeletionBlocked")
+
+    def test_objects_of_other_owners_are_left_alone(self):
+        self.install(resource(ZK))
+        self.cluster.delete(*ZK, "Orphan")
+        self.cluster.tick()
+        self.cluster.store({"apiVersion": "example.com/v1", "kind": "Other", "metadata": {"name": "other", "uid": "other"}})
+        self.cluster.patch("StatefulSet", "zk", {"metadata": {"ownerReferences": [{"kind": "Other", "name": "other", "uid": "other", "controller": True}]}})
+        before = set(self.cluster.objects)
+        self.cluster.store(resource(ZK, persistence={"reclaimPolicy": "Delete"}))
+        self.run_until(lambda steps: "belongs to Other/other" in steps[0].get("message", ""))
+        self.cluster.delete(*ZK)
+        self.settle()
+        self.assertEqual(set(self.cluster.objects), before)
+
+    def test_service_account_of_a_user_is_left_alone(self):
+        metadata = {"name": "mine", "namespace": "default", "annotations": {"eks.amazonaws.com/role-arn": "role"}}
+        self.cluster.store({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata})
+        before = copy.deepcopy(self.cluster.get("ServiceAccount", "mine"))
+        self.install(resource(ZK, pod={"serviceAccountName": "mine"}))
+        self.assertEqual(self.cluster.get("ServiceAccount", "mine"), before)
+
+    def test_metadata_is_not_skipped_when_zookeeper_has_stopped(self):
+        self.install()
+        self.annotate(PV, "delete-data", "true")
+        self.settle()
+        claims = self.cluster.uids("PersistentVolumeClaim")
+        for key in (ZK, BK, PV, ("StatefulSet", "zk")):
+            self.cluster.delete(*key)
+        self.settle()
+        self.assertEqual((self.condition(PV, "Stalled")["reason"], self.cluster.uids("PersistentVolumeClaim")), ("DeletionBlocked", claims))
+
+    def test_adoption_of_a_differing_cluster_needs_approval(self):
+        def check():
+            self.assertEqual((self.condition(key, "Stalled")["reason"], self.cluster.uids("Pod")), ("ApprovalRequired", pods))
+
+        key = next((one["kind"], one["metadata"]["name"]) for one in self.add_upstream_cluster() if one["kind"] == ZK[0])
+        pods = self.cluster.uids("Pod")
+        self.with_kills(lambda: self.cluster.patch(*key, {"spec": {"pod": {"env": [{"name": "A", "value": "b"}]}}}), check, stride=1)
 
     def test_replacement(self):
         def lose_volume():
@@ -345,7 +410,7 @@ class OperatorTest(LoopTest):
             self.assertIn("journal-bk-bookie-2", changed)
             self.assertTrue(all(name.endswith("bookie-2") for name in changed))
             self.assertIn("bk-bookie-2-recover", self.cluster.completed_jobs)
-            self.assertFalse(self.cluster.get(*BK)["metadata"]["annotations"])
+            self.assertEqual(self.cluster.get(*BK)["status"]["pravegagen"]["handled"], {"replace": "bk-bookie-2"})
 
         self.install()
         claims = self.cluster.uids("PersistentVolumeClaim")
@@ -378,6 +443,8 @@ class OperatorTest(LoopTest):
         for _ in range(4):
             self.step()
         self.assertEqual((self.cluster.all("Pod"), self.cluster.uids("PersistentVolumeClaim")), ([], claims))
+        self.install(resource(keys[0]))
+        self.assertEqual(self.cluster.get(*keys[0])["status"]["pravegagen"]["mode"], "operator")
 
     def test_move_to_hardened_mode(self):
         self.options = {"set": ["RenderConfig.spec.mode=operator"]}

@@ -1,0 +1,23 @@
+// One-time requests: restarts and replacements. The status records the value of each request that was carried out, and the operator never
+// removes an annotation, because a GitOps tool would add it again and repeat the request.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reconcile/answers.h"
+#include "value/value.h"
+
+namespace pvg::reconcile {
+
+// Returns the current value of each request of a resource. It reads the authentication Secrets, but does not keep them in the snapshot.
+[[nodiscard]] Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot);
+
+// Adds the values of the options `restart` and `replace` for the requests that differ from the recorded ones.
+void add_pending_requests(const Value& resource, const Value& requests, std::vector<std::string>& restart,
+                          std::vector<std::string>& replace);
+
+// Returns the requests to record. Until they are carried out, the record only forgets those that were withdrawn.
+[[nodiscard]] Value handled_requests(const Value& resource, const Value& requests, bool are_carried_out);
+
+}  // namespace pvg::reconcile
