@@ -62,7 +62,8 @@ function call(request, size, answer, capacity) {
   return sign * bytes.length;
 }
 
-// With the default budget, V8 optimizes functions during even the shortest command, which doubles its run time.
+// By default, V8 spends more time on compiling and optimizing the module than a typical command takes.
+setFlagsFromString("--wasm-lazy-compilation");
 setFlagsFromString("--wasm-tiering-budget=100000000");
 const module = new WebAssembly.Module(fs.readFileSync(new URL("../pravegagen-cli.wasm", import.meta.url)));
 const instance = new WebAssembly.Instance(module, { launcher: { call } });

@@ -30,7 +30,7 @@ test_command() {
   "$1" render "$input" >"$stage/expected"
   # These are the only programs on PATH, so an installation that needs a compiler fails.
   mkdir -- "$stage/path"
-  for tool in git node npm sh; do
+  for tool in git node npm sh basename sed uname; do
     if type -P "$tool" >/dev/null; then ln -s -- "$(type -P "$tool")" "$stage/path"; fi
   done
   cd -- "$stage"
