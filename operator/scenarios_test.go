@@ -452,10 +452,11 @@ func TestPause(t *testing.T) {
 	})
 }
 
-func (m *managed) awaitNoAnnotation(kind, name, key string) {
+func (m *managed) awaitHandled(kind, name, key string) {
 	m.Helper()
-	m.until("the annotation to be removed", func() error {
-		return expect(m.get(kind, name).GetAnnotations()["pravegagen.io/"+key] == "", "%v", field(m.get(kind, name), "status"))
+	m.until("the request to be handled", func() error {
+		resource := m.get(kind, name)
+		return expect(field(resource, "status.pravegagen.handled."+key) == resource.GetAnnotations()["pravegagen.io/"+key], "%v", field(resource, "status"))
 	})
 }
 
@@ -466,7 +467,7 @@ func TestRestartAndReplace(t *testing.T) {
 		others, old := m.podsOf(segmentStores, controllers), m.podsOf(bookies)
 		start := m.writeCount()
 		m.annotate(bkKind, "bk", "restart", "true")
-		m.awaitNoAnnotation(bkKind, "bk", "restart")
+		m.awaitHandled(bkKind, "bk", "restart")
 		m.awaitRecreated(old)
 		m.allReady()
 
@@ -489,7 +490,7 @@ func TestRestartAndReplace(t *testing.T) {
 			}
 		}
 		m.annotate(bkKind, "bk", "replace", "bk-bookie-1")
-		m.awaitNoAnnotation(bkKind, "bk", "replace")
+		m.awaitHandled(bkKind, "bk", "replace")
 		m.awaitRecreated(replaced)
 		m.allReady()
 		m.hasBookies(4)

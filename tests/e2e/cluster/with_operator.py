@@ -109,8 +109,7 @@ def lifecycle(stack: Stack, install: Callable[[], object], bookkeeper: str, upgr
             stack.kubectl("delete", "pvc", f"ledger-{pod}", "--wait=false")
             stack.kubectl("delete", "pod", pod)
             stack.kubectl("annotate", f"{BK_KIND}/{bookkeeper}", f"pravegagen.io/replace={pod}")
-            wait_until("the annotation is removed", 900, lambda: "".join(
-                json.dumps(one["status"]) for one in resources(stack) if "pravegagen.io/replace" in one["metadata"].get("annotations", {})))
+            stack.kubectl("wait", f"{BK_KIND}/{bookkeeper}", f"--for=jsonpath={{.status.pravegagen.handled.replace}}={pod}", "--timeout=15m")
             wait_ready(stack)
             require(len(uids(stack, "pvc", pod) - claims) == 3, "the bookie does not have three new PVCs")
 
