@@ -78,9 +78,6 @@ spec:
                 type: string
                 pattern: ^(v?[0-9]+\.[0-9]+\.[0-9]+[^{]*)?$
                 maxLength: 256
-                x-kubernetes-validations:
-                - rule: "!self.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"
-                  message: downgrades are not supported, because an older version might not read data written by a newer one
               bookkeeperUri:
                 type: string
               pravega:
@@ -5937,6 +5934,10 @@ spec:
                 type: array
                 items:
                   type: string
+        x-kubernetes-validations:
+        - rule: "!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.version) || !has(oldSelf.spec.version) || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.version == oldSelf.status.currentVersion || !self.spec.version.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.spec.version.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.spec.version.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.spec.version.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"
+          message: downgrades are not supported, because an older version might not read data written by a newer one
+          fieldPath: .spec.version
     subresources:
       status: {}
     additionalPrinterColumns:

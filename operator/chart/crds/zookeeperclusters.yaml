@@ -42,9 +42,6 @@ spec:
                     type: string
                     pattern: ^([A-Za-z0-9_][-A-Za-z0-9._]{0,127}(@[^@]*)?)?$
                     maxLength: 256
-                    x-kubernetes-validations:
-                    - rule: "!self.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"
-                      message: downgrades are not supported, because an older version might not read data written by a newer one
                   pullPolicy:
                     type: string
                     enum:
@@ -4184,6 +4181,8 @@ spec:
               message: "the TLS settings are generated from spec.tls: remove them from additionalConfig"
             - rule: "(has(self.replicas) ? self.replicas : 3) < 2 || !has(self.persistence) || !has(self.persistence.spec) || !has(self.persistence.spec.volumeName)"
               message: "only one pod can bind to a named volume: remove volumeName from spec"
+            - rule: "(has(self.replicas) ? self.replicas : 3) < 2 || !has(self.persistence) || !has(self.persistence.dataLogVolumeClaimTemplate) || !has(self.persistence.dataLogVolumeClaimTemplate.volumeName)"
+              message: "only one pod can bind to a named volume: remove volumeName from dataLogVolumeClaimTemplate"
             - rule: "[[self, oldSelf].map(s, has(s.replicas) ? s.replicas : 3)].all(n, n[0] >= n[1] || (n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1])"
               message: to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number
             - rule: "[[self, oldSelf].map(s, !has(s.tls) ? 0 : !has(s.tls.quorum) ? 3 : s.tls.quorum == 'plain' ? 0 : s.tls.quorum == 'accept' ? 1 : s.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1)"
@@ -4241,6 +4240,10 @@ spec:
                 type: string
               metaRootCreated:
                 type: boolean
+        x-kubernetes-validations:
+        - rule: "!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.image) || !has(oldSelf.spec.image) || !has(self.spec.image.tag) || !has(oldSelf.spec.image.tag) || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.image.tag == oldSelf.status.currentVersion || !self.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"
+          message: downgrades are not supported, because an older version might not read data written by a newer one
+          fieldPath: .spec.image.tag
     subresources:
       status: {}
       scale:
