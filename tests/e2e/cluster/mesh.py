@@ -7,7 +7,7 @@ import pathlib
 import subprocess
 from typing import Any
 
-from cluster import Cluster, Failed, K, Stack, timed, wait_until
+from cluster import Cluster, Failed, K, Stack, wait_until
 from moves import BK, CONFIG, TWO_COPIES, ZK, Owner
 
 SIDECAR = "istio-proxy"
@@ -61,17 +61,15 @@ def check_mounts(stack: Stack) -> None:
 
 
 def mesh(cluster: Cluster, pravegagen: pathlib.Path, images: dict[str, Any]) -> None:
-    owner = Owner(cluster, pravegagen, {**images, **TWO_COPIES, f"{CONFIG}.readOnlyRootFilesystem": True, f"{ZK}.replicas": 3, f"{BK}.replicas": 3})
+    owner = Owner(cluster, pravegagen, {**images, **TWO_COPIES, f"{CONFIG}.readOnlyRootFilesystem": True, f"{BK}.replicas": 3})
     stack = owner.stack
     inject_sidecars(stack)
     seen = cluster.state / "pods"
     with seen.open("w") as file:  # A plan deletes its Jobs, so their pods are recorded as they appear. The watch ends with the cluster.
         subprocess.Popen([K, "get", "pods", "-l", "app!=test-client", "--watch", "-o", r'jsonpath={.metadata.labels.job-name}|{.spec}{"\n"}'],
                          stdout=file, stderr=subprocess.DEVNULL)
-    with timed("installed, and every Job is complete"):
-        owner.typist.types(f"{owner.command('apply --yes')}\n")
-        stack.kubectl("wait", "--for=condition=Complete", "job", "--all", "--timeout=2m")
-        stack.serves()
+    owner.installs()
+    stack.kubectl("wait", "--for=condition=Complete", "job", "--all", "--timeout=2m")
     check_mounts(stack)
     owner.changes("a bookie is decommissioned", {f"{BK}.replicas": 2})
     owner.has_none("pods,pvc", "bookie-2")
