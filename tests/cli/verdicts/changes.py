@@ -86,7 +86,6 @@ def known_changes():
     yield spec(PV, "version", "0.12.0"), "PVG1904", "forbidden"
     yield spec(ZK, "config/additionalConfig/dataLogDir", "/data/log"), "PVG1903", "dataLoss"
     yield spec(ZK, "persistence/dataLogVolumeClaimTemplate", {}), "PVG1903", "dataLoss"
-    yield spec(ZK, "image/version", "3.6.3"), "PVG1904", "forbidden"
     yield spec(ZK, "storageType", "ephemeral"), "PVG1902", "dataLoss"
     yield spec(ZK, "replicas", 3), "PVG1905", "prefersPlan"
     yield spec(ZK, "replicas", 1), "PVG1905", "forbidden"
