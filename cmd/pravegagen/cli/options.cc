@@ -122,6 +122,7 @@ std::string spoken_choices(const OptionRow& row) {
 }
 
 bool takes(const OptionRow& row, std::string_view value) {
+  if (row.name == "restart") value = value.substr(0, value.find('/'));  // The library checks the name of the resource.
   const std::vector<std::string_view> choices = words_of(row.choices);
   return choices.empty() || std::any_of(choices.begin(), choices.end(), [&](std::string_view choice) { return is_choice(value, choice); });
 }
