@@ -34,7 +34,7 @@ export interface Options {
   summary?: boolean;
   /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. */
   accept?: string[];
-  /** Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. */
+  /** Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource. */
   restart?: string[];
   /** Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod. */
   replace?: string[];

@@ -25,7 +25,7 @@ class Options(TypedDict, total=False):
     claims: Optional[bool]  #: Also return the names, storage locations, ZooKeeper paths and addresses that each cluster needs exclusively.
     summary: Optional[bool]  #: Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests.
     accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass.
-    restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller.
+    restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource.
     replace: Optional[Sequence[str]]  #: Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod.
     now: Optional[str]  #: Current time in UTC, such as 2026-01-02T03:04:05Z. It is used for timeouts and for the lastTransitionTime of conditions.
     scale: Optional[str]  #: Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s.
