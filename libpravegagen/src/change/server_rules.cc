@@ -73,10 +73,12 @@ class ServerRules {
     if (is_unfinished) return;
     std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
     std::string desired = new_.version;
-    // If either side states its ZooKeeper version, the two tags cannot be compared with each other.
+    // If either side states its ZooKeeper version, the two tags cannot be compared with each other. An unchanged statement can be outdated,
+    // so tags that show a version still count then.
     const std::string_view old_stated = stated_zookeeper_version(old_workload_);
     const std::string_view new_stated = stated_zookeeper_version(workload_);
-    if (!old_stated.empty() || !new_stated.empty()) {
+    const bool tags_count = old_stated == new_stated && running.starts_with("3.") && desired.starts_with("3.");
+    if ((!old_stated.empty() || !new_stated.empty()) && !tags_count) {
       running = zookeeper_version(old_stated, running);
       desired = zookeeper_version(new_stated, desired);
     }
@@ -252,6 +254,7 @@ class ServerRules {
     if (before != after && before > 0 && after > 0) {
       finding.field = {"spec", "persistence", "dataLogVolumeClaimTemplate"};
       finding.hint = concat({before < after ? "remove" : "restore", " spec.persistence.dataLogVolumeClaimTemplate"});
+      if (before > after) finding.verdict = Verdict::forbidden;  // A member does not start without its log.
     }
     if (before <= after) finding.hint += "; or move the log files, as described under \"Transaction log volume\" in the manual";
   }

@@ -40,7 +40,6 @@ const Table& table_of<ZookeeperImage>() {
           {.doc = "Version of the ZooKeeper server in the image, such as `3.9.6`. Set it if the tag does not start with that "
                   "version. pravegagen uses it to check settings and downgrades, and to configure logging and certificate renewal.",
            .default_note = "inferred from the tag",
-           .format = Format::version,
            .extension = true}),
   };
   static constexpr NameHint kHints[] = {{"imageSpec", "move repository, tag and pullPolicy directly under image"}};

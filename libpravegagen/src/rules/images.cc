@@ -163,6 +163,10 @@ void ensemble_version(const ZookeeperResource& resource, DecodeContext& context)
   } else if (!image.version->starts_with("3.") || normalize_version(*image.version) != image.version) {
     context.error(Code::bad_version, kPath(), quoted(*image.version) + " is not a ZooKeeper version, which has the form 3.MINOR.PATCH",
                   set_hint("version", kMaintainedZookeeper) + ", or the version that the image contains");
+  } else if (is_version_below(*image.version, "3.5.0") && !is_official_zookeeper(resource.spec)) {
+    context.error(Code::bad_version, kPath(),
+                  "ZooKeeper " + *image.version + " cannot change the members of an ensemble, which requires 3.5 or later",
+                  set_hint("version", kMaintainedZookeeper) + ", or the version that the image contains");
   } else if (tag.starts_with("3.") && !in_tag.empty() && !(*image.version + ".").starts_with(concat({in_tag, "."}))) {
     context.warning(Code::unknown_release, kPath(), concat({"this version overrides the version that the tag shows, ", in_tag}),
                     "remove this field, unless the tag is not a ZooKeeper version");

@@ -126,7 +126,9 @@ void log_directory(const ZookeeperResource& resource, DecodeContext& context) {
   if (!path) return;
   const std::string directory = concat({*path, "/"});
   const auto is_inside = [&](std::string_view parent) { return directory.starts_with(parent); };
-  constexpr std::array<std::string_view, 7> kUsed = {"/data/", "/conf/", "/logs/", "/usr/", "/etc/", "/opt/", "//"};
+  constexpr auto kUsed =
+      std::to_array<std::string_view>({"/data/", "/conf/", "/logs/", "/usr/", "/etc/", "/opt/", "/bin/", "/sbin/", "/lib/", "/lib64/",
+                                       "/dev/", "/proc/", "/sys/", "/tmp/", "/apache-zookeeper-", "//"});
   if (path->starts_with('/') && std::ranges::none_of(kUsed, is_inside) && directory.find("/.") == std::string::npos && trim(*path) == *path)
     return;
   context.error(Code::illegal_mount_path, field_path<&ZookeeperClusterSpec::config, &ZookeeperConfig::additional_config>() / "dataLogDir",

@@ -51,6 +51,12 @@ void check_ip_block(const IpBlock& block, const FieldPath& path, DecodeContext& 
   }
 }
 
+// A selector that could not be decoded has its own error.
+bool has_written_selector(const FieldPath& peer, const DecodeContext& context) {
+  const Value& written = *locate(context.document().root, peer).value;
+  return !at(written, "podSelector").is_null() || !at(written, "namespaceSelector").is_null();
+}
+
 void check_peer_selector(const std::optional<Value>& selector, const FieldPath& path, DecodeContext& context) {
   if (!selector) return;
   const auto check = [&](FieldPath place, std::string_view what, const std::optional<std::string>& problem) {
@@ -61,6 +67,14 @@ void check_peer_selector(const std::optional<Value>& selector, const FieldPath& 
     context.error(Code::misplaced_value, path / field.key,
                   "a selector has only matchLabels and matchExpressions; without them, it would allow all pods or namespaces",
                   "move this label under matchLabels", Point::key);
+  }
+  if (const Found written = locate(context.document().root, path / "matchLabels"); written.whole) {
+    for (const Member& label : members(*written.value)) {
+      if (!label.value.is_null()) continue;
+      context.error(Code::illegal_label, path / "matchLabels" / label.key,
+                    "this label has no value; without it, the selector would allow more clients than intended",
+                    "set the value of the label", Point::key);
+    }
   }
   for (const Member& label : members(at(*selector, "matchLabels"))) {
     check(path / "matchLabels" / label.key, "key", qualified_name_problem(label.key));
@@ -108,7 +122,7 @@ void network_policy_peers(const ZookeeperResource& resource, DecodeContext& cont
     if (has_selector && peer.ip_block) {
       context.error(Code::misplaced_value, path / "ipBlock", "the API server does not accept ipBlock and a selector in the same item",
                     "move ipBlock to its own list item");
-    } else if (!has_selector && !peer.ip_block) {
+    } else if (!has_selector && !peer.ip_block && !has_written_selector(path, context)) {
       context.error(Code::missing_field, path, "this item selects no clients: it needs podSelector, namespaceSelector or ipBlock",
                     "add podSelector with the labels of the client pods");
     }
