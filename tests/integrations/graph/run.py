@@ -30,7 +30,7 @@ def browse(browser, page, folder):
     path.write_text(page)
     flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
              "--disable-component-update", "--disable-sync", f"--user-data-dir={tempfile.mkdtemp(dir=folder)}",
-             "--enable-logging=stderr", "--dump-dom"]
+             "--window-size=1400,900", "--enable-logging=stderr", "--dump-dom"]
     if os.geteuid() == 0:
         flags.append("--no-sandbox")
     done = run(browser, *flags, path.as_uri())
@@ -65,7 +65,7 @@ def check(tool, browser, path, folder):
     change = ["--set", "ZookeeperCluster.spec.config.tickTime=3000"]
     page = check_page(tool, browser, path, folder, run(tool, "plan", "-o", "html", "--old", path, *change, path).stdout)
     assert "\\n" not in page, "a line break is shown as text"
-    assert "Manifest changes" in page and "Steps" in page and re.search(r"~ StatefulSet/\S+.*tickTime|tickTime=3000", page, re.DOTALL), "the change is not told"
+    assert "Manifest changes" in page and "Steps" in page and "+ tickTime=3000" in page, "the change is not shown"
     xml.etree.ElementTree.fromstring(run(tool, "graph", "-o", "svg", path).stdout)
     drawn = run("dot", "-Tplain", text=run(tool, "graph", "-o", "dot", path).stdout).stdout
     edges = len(json.loads(run(tool, "graph", "-o", "json", path).stdout)["links"])
