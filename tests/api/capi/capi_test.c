@@ -326,7 +326,7 @@ static void test_crd(void) {
   CHECK(pvg_crd(NULL, 1, &options, &result) == PVG_OK && pvg_result_output(result, &slim) == PVG_OK);
   CHECK(strstr(slim.data, "\"List\"") != NULL && strstr(slim.data, "bookkeeperclusters.bookkeeper.pravega.io") != NULL);
   pvg_result_free(result);
-  CHECK(pvg_crd("RenderConfig", 0, NULL, &result) == PVG_INVALID_INPUT);
+  CHECK(pvg_crd("RenderMatrix", 0, NULL, &result) == PVG_INVALID_INPUT);
   CHECK(pvg_result_diagnostic_count(result, &count) == PVG_OK && count == 1);
   pvg_result_free(result);
   options.format = PVG_FORMAT_TEXT;
@@ -356,7 +356,9 @@ static void test_explain_survival(void) {
   } formats[] = {
       {PVG_FORMAT_YAML, "stacks:\n"}, {PVG_FORMAT_JSON, "{\n"}, {PVG_FORMAT_TEXT, "Fault tolerance of PravegaCluster streams/pv\n"}};
   const pvg_input input = input_of(kPravega);
-  const pvg_input without = input_of(kZooKeeper);
+  const pvg_input ensemble = input_of(kZooKeeper);
+  const pvg_input without = input_of(
+      "{apiVersion: bookkeeper.pravega.io/v1alpha1, kind: BookkeeperCluster, metadata: {name: bk}, spec: {zookeeperUri: 'zk:2181'}}");
   pvg_options options = PVG_OPTIONS_INIT;
   pvg_result *result = NULL;
   pvg_text output;
@@ -374,6 +376,8 @@ static void test_explain_survival(void) {
   }
   options.format = PVG_FORMAT_TEXT;
   CHECK(pvg_render(&input, 1, &options, &result) == PVG_BAD_ARGUMENT && result == NULL);
+  CHECK(pvg_explain_survival(&ensemble, 1, &options, &result) == PVG_OK);
+  pvg_result_free(result);
   CHECK(pvg_explain_survival(&without, 1, &options, &result) == PVG_INVALID_INPUT);
   CHECK(pvg_result_output(result, &output) == PVG_OK && output.size == 0);
   pvg_result_free(result);

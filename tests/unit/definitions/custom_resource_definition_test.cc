@@ -107,7 +107,8 @@ TEST(CustomResourceDefinitions, OneKindAlone) {
   const Value::List one = custom_resource_definitions(SchemaText::slim, &kZookeeperCluster);
   ASSERT_EQ(one.size(), 1U);
   EXPECT_EQ(member(member(one[0], "metadata"), "name").string(), "zookeeperclusters.zookeeper.pravega.io");
-  EXPECT_TRUE(custom_resource_definitions(SchemaText::slim, &kRenderConfig).empty());
+  EXPECT_TRUE(custom_resource_definitions(SchemaText::slim, &kRenderMatrix).empty());
+  EXPECT_EQ(custom_resource_definitions(SchemaText::slim, &kRenderConfig).size(), 1U);
 }
 
 // A secret's own value is nowhere a default.
