@@ -21,6 +21,7 @@ using placement::object_at;
 constexpr std::array<std::string_view, 5> kSelectorLabels = {"app", "bookkeeper_cluster", "component", "kind", "pravega_cluster"};
 constexpr std::array<std::string_view, 3> kJobIdentityLabels = {"app.kubernetes.io/component", "app.kubernetes.io/instance",
                                                                 "app.kubernetes.io/managed-by"};
+constexpr std::string_view kIstioInjectKey = "sidecar.istio.io/inject";
 constexpr std::string_view kAppArmorPrefix = "container.apparmor.security.beta.kubernetes.io/";
 // These keys refer to the server's configuration, volumes, containers or ports. Dapr injects a sidecar.
 constexpr std::array<std::string_view, 6> kServerOnlyPrefixes = {
@@ -42,20 +43,33 @@ bool is_inherited_by_job(const Member& entry, bool stays_in_mesh) {
   return stays_in_mesh && (has("istio.io/") || has("linkerd.io/"));
 }
 
-Value job_pod_metadata(const Value& server, const Value& own_labels) {
+// Whether a label selector anywhere in these scheduling rules matches pods by this key.
+bool selects_by_label(const Value& rules, std::string_view key) {
+  const bool requires_key = rules.text_at("operator") == "In" || rules.text_at("operator") == "Exists";
+  if (at(rules, "matchLabels").find(key) != nullptr || (requires_key && rules.text_at("key") == key)) return true;
+  return std::ranges::any_of(items(rules), [&](const Value& item) { return selects_by_label(item, key); }) ||
+         std::ranges::any_of(members(rules), [&](const Member& member) { return selects_by_label(member.value, key); });
+}
+
+// A Job with such a label would count as a server. The servers' anti-affinity would then keep it off their nodes.
+bool identifies_servers(const Value& server_spec, std::string_view key) {
+  return std::ranges::count(kSelectorLabels, key) > 0 || selects_by_label(at(server_spec, {"affinity", "podAntiAffinity"}), key) ||
+         selects_by_label(at(server_spec, "topologySpreadConstraints"), key);
+}
+
+Value job_pod_metadata(const Value& server, const Value& server_spec, const Value& own_labels) {
   const bool stays_in_mesh = uses_native_sidecar(at(server, "annotations"));
   Value labels;
   Value annotations;
   for (const Member& label : members(at(server, "labels"))) {
-    if (is_inherited_by_job(label, stays_in_mesh) && std::ranges::count(kSelectorLabels, label.key) == 0)
-      labels.set(label.key, label.value);
+    if (is_inherited_by_job(label, stays_in_mesh) && !identifies_servers(server_spec, label.key)) labels.set(label.key, label.value);
   }
   for (const Member& annotation : members(at(server, "annotations"))) {
     if (is_inherited_by_job(annotation, stays_in_mesh)) annotations.set(annotation.key, annotation.value);
   }
   for (const Member& label : members(own_labels)) labels.set(label.key, label.value);
   if (!stays_in_mesh) {
-    labels.set("sidecar.istio.io/inject", "false");
+    labels.set(kIstioInjectKey, "false");
     annotations.set("linkerd.io/inject", "disabled");
   }
   return Value::map({{"annotations", std::move(annotations)}, {"labels", std::move(labels)}});
@@ -115,7 +129,7 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   security::mount_tmp({container.text_at("name")}, spec);
 
   const Value& server_metadata = at(server_template, "metadata");
-  Value metadata = job_pod_metadata(server_metadata, labels);
+  Value metadata = job_pod_metadata(server_metadata, server_spec, labels);
   if (const Value* profile = at(server_metadata, "annotations").find(concat({kAppArmorPrefix, server.text_at("name")}))) {
     object_at(metadata, "annotations").set(concat({kAppArmorPrefix, container.text_at("name")}), *profile);
   }
@@ -123,6 +137,10 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
 }
 
 void add_job_metadata(const Value& metadata, Value& job_template) {
+  // Istio ignores this annotation if the pod also has the label.
+  if (at(metadata, {"annotations", kIstioInjectKey}) == Value("true")) {
+    object_at(object_at(job_template, "metadata"), "labels").erase(kIstioInjectKey);
+  }
   for (const Member& kind : members(metadata)) {
     for (const Member& entry : members(kind.value)) {
       if (kind.key == "labels" && std::ranges::count(kJobIdentityLabels, entry.key) > 0) continue;

@@ -59,6 +59,12 @@ void check_common_texts(const RunConfig& config, Mode mode, Diagnostics& diagnos
   if (config.spec.jobs) {
     check(config.spec.jobs->pod_labels, {"spec", "jobs", "podLabels"}, true);
     check(config.spec.jobs->pod_annotations, {"spec", "jobs", "podAnnotations"}, false);
+    // Every generated selector for the servers includes this label, so a pod without it is never selected.
+    if (value_or_empty(config.spec.jobs->pod_labels).contains("app")) {
+      report(config, Severity::error, Code::illegal_label, {"spec", "jobs", "podLabels", "app"},
+             "this label is reserved for the servers, because their Services and PodDisruptionBudgets select pods by it",
+             "remove this label, or use another key", diagnostics);
+    }
     for (const std::string_view key : {"app.kubernetes.io/component", "app.kubernetes.io/instance", "app.kubernetes.io/managed-by"}) {
       if (!value_or_empty(config.spec.jobs->pod_labels).contains(key)) continue;
       report(config, Severity::warning, Code::ignored_value, FieldPath{"spec", "jobs", "podLabels"} / key,
