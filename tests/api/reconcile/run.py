@@ -420,7 +420,7 @@ class OperatorTest(LoopTest):
         self.install(resource(("ZookeeperCluster", "bad"), replicas="many"), resource(ZK))
         self.assert_ready(ZK)
         self.assertRegex(self.condition(("ZookeeperCluster", "bad"), "Stalled")["message"], "ZookeeperCluster/bad: spec.replicas: ")
-        self.assertEqual([event["reason"] for event in self.events if event["type"] == "Warning"][0], "InvalidSpec")
+        self.assertEqual(next(event["reason"] for event in self.events if event["type"] == "Warning"), "InvalidSpec")
 
     def test_shared_service_account(self):
         self.install(*(resource(("ZookeeperCluster", name), pod={"serviceAccountName": "zookeeper"}) for name in ("zk", "other")))
