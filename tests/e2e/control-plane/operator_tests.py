@@ -28,7 +28,7 @@ def large_plane() -> planes.Plane:
     """The tests run side by side, so the nodes are large and the controllers are not throttled."""
     plane = planes.Plane(planes.binaries(), lease=600, nodes=12)
     plane.env.update(PLANE_NODE_CPU="1000", PLANE_NODE_MEMORY="4Ti", PLANE_NODE_PODS="250",
-                     PLANE_KCM_ARGS="--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=5s")
+                     PLANE_KCM_ARGS="--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=60s")
     return plane
 
 
