@@ -504,6 +504,9 @@ func TestChangedPassword(t *testing.T) {
 	scenario(t, "", func(m *managed) {
 		const secret = "{apiVersion: v1, kind: Secret, metadata: {name: users}, stringData: {password-file: %s}}"
 		m.apply(fmt.Sprintf(secret, "first"))
+		for _, token := range []string{"controller-token", "segment-store-token"} { // No restart starts while a Secret is missing.
+			m.apply("{apiVersion: v1, kind: Secret, metadata: {name: " + token + "}}")
+		}
 		gallery := strings.ReplaceAll(string(must(os.ReadFile("../examples/gallery/users.yaml"))), "namespace: streams", "namespace: "+m.namespace)
 		m.apply(fmt.Sprintf(tier2, "long-term-storage") + "\n---\n" + gallery)
 		m.allReady()
