@@ -73,6 +73,10 @@ def _call(caller: wasmtime.Caller, request: int, size: int, answer: int, capacit
 def main() -> int:
     """Run the command. The module exits the process, so this function returns only after an internal error."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)
+    # A closed standard stream is reopened, so that wasmtime's files do not get its number. Writing to it is still an error.
+    while (descriptor := os.open(os.devnull, os.O_RDONLY)) <= 2:
+        pass
+    os.close(descriptor)
     keep_compiled()
     try:
         engine, module = compile_module("pravegagen-cli.wasm")
