@@ -163,6 +163,8 @@ def launcher_obstacle(tool, text):
         return "it limits the address space, of which WebAssembly reserves gigabytes"
     if re.search(r"mkfifo.*--watch", text, re.DOTALL):
         return f"--watch {NATIVE_ONLY}"
+    if re.search(r"--overlay.*2>&1 \| grep", text):
+        return f"Jsonnet {NATIVE_ONLY}, and the case filters that message"
     if "Bad file descriptor" in text and os.path.realpath(tool).endswith(".js"):
         return "Node.js replaces a closed standard stream with /dev/null"
     return None
