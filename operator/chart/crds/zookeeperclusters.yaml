@@ -55,8 +55,6 @@ spec:
                     - official
                   version:
                     type: string
-                    pattern: ^(v?[0-9]+\.[0-9]+\.[0-9]+[^{]*)?$
-                    maxLength: 256
               labels:
                 type: object
                 additionalProperties:
