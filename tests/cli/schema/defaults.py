@@ -209,6 +209,15 @@ def name_labels(labels):
     return " and ".join(keys) + ", both set to the name of the ZookeeperCluster"
 
 
+def zookeeper_clients():
+    def allows_everyone(settings):
+        rules = render({CONFIG + ".networkPolicy.enabled": True} | settings)["zookeeper"]["networkPolicy"]["spec"]["ingress"]
+        return any("from" not in rule and any(port["port"] == 2181 for port in rule["ports"]) for rule in rules)
+
+    outside = "all clients" if allows_everyone({ZK + ".clientService.type": "NodePort"}) else "no other clients"
+    return f"{'all' if allows_everyone({}) else 'no other'} clients; or {outside}, if the client port is exposed outside the Kubernetes cluster"
+
+
 def prose_defaults():
     """Returns {path: text} for the defaults that are not literals. Each text is derived from rendered objects."""
     tier2 = render()["longTermStorage"]["claim"]
@@ -247,6 +256,10 @@ def prose_defaults():
         ZK + ".pod.labels": name_labels(pod("zookeeper")["metadata"]["labels"]),
         ZK + ".image.distribution": switch("zookeeper", "<configuration", {ZK + ".image": {"repository": "zookeeper", "tag": "3.9.6"}},
                                            "inferred from the repository and the tag"),
+        ZK + ".image.version": switch("zookeeper", "<configuration", {ZK + ".image": {"version": "3.9.6"}}, "inferred from the tag"),
+        ZK + ".persistence.dataLogVolumeClaimTemplate": switch("zookeeper", "dataLogDir=/datalog", {ZK + ".persistence.dataLogVolumeClaimTemplate": {}},
+                                                               "the transaction log is stored on the data volume"),
+        ZK + ".networkPolicyPeers": zookeeper_clients(),
         ZK + ".pod.affinity": stateful_affinity("zookeeper", "server"),
         ZK + ".pod.topologySpreadConstraints": f"{zone_spread()} spread across zones "
                                                f"({zone_spread({CONFIG + '.zones': ['a', 'b', 'c']})} if RenderConfig `zones` is set)",
