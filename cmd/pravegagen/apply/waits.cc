@@ -77,7 +77,7 @@ std::string condition_state(const Target& target, const Value& object, const Val
   const bool awaits_pods = action.text_at("until") == "noneMissing";
   const char* missing_pods = std::getenv("MISSING_PODS");
   if (awaits_pods && missing_pods != nullptr && std::string_view(missing_pods) == "accepted") return {};
-  const std::string state = pvg::reconcile::unmet_condition(action, object, [&] {
+  std::string state = pvg::reconcile::unmet_condition(action, object, [&] {
     Session::Words names;
     for (std::int64_t i = 0; i < integer_at(action, {"replicas"}); ++i) names.push_back(target.pod(i).argument());
     return target.session.get(target.namespace_, std::move(names));

@@ -27,7 +27,7 @@ using Answer = std::optional<std::string>;
 
 int status_of(const Answer& answer) { return answer ? 0 : -1; }
 
-int number_of(const Answer& answer) { return answer ? std::atoi(answer->c_str()) : -1; }
+int number_of(const Answer& answer) { return answer ? static_cast<int>(std::strtol(answer->c_str(), nullptr, 10)) : -1; }
 
 int file_status(std::string_view operation, const char* path, struct stat* facts) {
   Answer answer = call_launcher(operation, path);

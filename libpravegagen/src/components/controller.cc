@@ -23,6 +23,7 @@ void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kub
     container.image = copy.image;
     container.image_pull_policy = plugins.pull_policy;
     container.args = copy.args;
+    container.security_context = plugins.security_context;  // pravega-operator sets none.
     container.volume_mounts.emplace_back(build::mount(plugins.volume, copy.mount_path));
     pod.init_containers.emplace_back(std::move(container));
   }

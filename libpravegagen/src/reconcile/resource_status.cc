@@ -66,7 +66,7 @@ bool describe_step(const NextStep& step, const Value& resource, ClusterStatus& h
 
 // These have the form that zookeeper-operator reports.
 void add_endpoints(const Value& resource, const std::vector<ComparedObject>& live, Value& status) {
-  const std::string name = names::zookeeper_client(std::string(metadata_text(resource, "name")));
+  const std::string name = names::zookeeper_client(metadata_text(resource, "name"));
   const std::string_view namespace_ = metadata_text(resource, "namespace");
   for (const ComparedObject& service : live) {
     if (service.kind != "Service" || service.name != name || (!namespace_.empty() && service.namespace_ != namespace_)) continue;

@@ -99,6 +99,7 @@ void resolve_plugins(const PravegaSpec& pravega, ControllerModel& model) {
   plugins.pull_policy = model.workload.image.pull_policy;
   plugins.size_limit = "256Mi";
   plugins.resources = resources({"50m", "500m", "128Mi"});
+  plugins.security_context = model.workload.pass_through.container_security_context;
   model.plugins = std::move(plugins);
 }
 
