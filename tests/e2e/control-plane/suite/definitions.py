@@ -293,6 +293,8 @@ def refused_cases():
         return what, {"apiVersion": kind[0], "kind": kind[1], "metadata": {"name": "c"}, "spec": spec}
 
     tls = {"tls": {"static": {"controllerSecret": "c", "segmentStoreSecret": "s"}}}
+    log_claim = {"volumeName": "disk", "resources": {"requests": {"storage": "1Gi"}}}
+    yield case(ENSEMBLE, "one log volume for three members", {"persistence": {"dataLogVolumeClaimTemplate": log_claim}})
     yield case(PRAVEGA, "a quorum that is no number", options(bookkeeper__ack__quorum__size="two"))
     yield case(PRAVEGA, "racks neither true nor false", options(bookkeeper__write__quorum__racks__minimumCount__enable="yes"))
     yield case(PRAVEGA, "racks with an ensemble of one",
