@@ -178,6 +178,12 @@ void supported_ensemble_image(const ZookeeperResource& resource, DecodeContext& 
   const ZookeeperImage& image = value_or_empty(resource.spec.image);
   const std::string& repository = value_or_empty(image.repository);
   const std::string& tag = value_or_empty(image.tag);
+  if (image.distribution == "official" && (repository.empty() || tag.empty())) {
+    context.error(Code::missing_field, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::distribution>(),
+                  "the default repository and tag are those of pravega/zookeeper, so the pods would not start with this distribution",
+                  "also set spec.image.repository and spec.image.tag, such as zookeeper and 3.9.6");
+    return;
+  }
   if (is_official_zookeeper(resource.spec)) {
     // A tag of the official image that starts with another number is old too, unless the user says that the image is a rebuild.
     const std::string_view version =
