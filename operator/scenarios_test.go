@@ -418,11 +418,17 @@ func TestDataLossIsBlocked(t *testing.T) {
 	scenario(t, "", func(m *managed) {
 		m.install("{}")
 		objects := m.uids("Pod", "PersistentVolumeClaim")
-		m.patch(pvKind, "pv", `{spec: {pravega: {options: {pravegaservice.container.count: "48", controller.container.count: "48"}}}}`)
-		if message := m.await(pvKind, "pv", "Stalled")["message"].(string); !strings.Contains(message, "container.count") {
-			m.Errorf("the condition does not name the field: %s", message)
+		m.patch(pvKind, "pv", "{spec: {pravega: {longtermStorage: {hdfs: {uri: 'hdfs://hdfs:8020', root: /pravega, replicationFactor: 3}}}}}")
+		if message := m.await(pvKind, "pv", "Stalled")["message"].(string); !strings.Contains(message, "PVG1907") {
+			m.Errorf("the condition does not name the finding: %s", message)
 		}
 		m.patch(pvKind, "pv", "{spec: {pravega: null}}")
+		m.allReady()
+
+		// The CRD admits an appended directory, and admits its removal only because the resource is stalled.
+		m.patch(bkKind, "bk", `{spec: {options: {ledgerDirectories: "/bk/ledgers,/bk/ledgers"}}}`)
+		m.await(bkKind, "bk", "Stalled")
+		m.patch(bkKind, "bk", "{spec: {options: null}}")
 		m.allReady()
 		m.unchanged(objects)
 	})

@@ -11,7 +11,17 @@ namespace pvg {
 
 namespace {
 
-// The rule is on the whole resource, because the rollback of an unfinished upgrade is recognized by the status.
+// The API server skips a rule on `spec` if either object has no spec, and such a rule cannot read the status. The operator can reject a
+// change that the API server has admitted, so these rules admit any change of a stalled resource. The operator then protects the data.
+CelChange resource_rule(std::string_view at, const std::string& rule, std::string message) {
+  return {std::string(at),
+          rule +
+              " || has(oldSelf.status) && has(oldSelf.status.conditions) && "
+              "oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')",
+          std::move(message), true};
+}
+
+// A rollback of an unfinished upgrade is recognized by the status.
 CelChange no_downgrade(std::string_view at) {
   constexpr std::string_view kThreeNumbers = R"([0-9]+\\.[0-9]+\\.[0-9]+)";
   std::string rule;
@@ -29,8 +39,7 @@ CelChange no_downgrade(std::string_view at) {
                   path, ".matches('^v?", kThreeNumbers, "') || !oldSelf", path, ".matches('^v?", kThreeNumbers, "') || ", numbers("self"),
                   ".all(new, ", numbers("oldSelf"),
                   ".all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"});
-  return {std::string(at), std::move(rule),
-          "downgrades are not supported, because an older version might not read data written by a newer one", true};
+  return resource_rule(at, rule, "downgrades are not supported, because an older version might not read data written by a newer one");
 }
 
 std::string same(std::string_view field) {
@@ -77,17 +86,14 @@ std::string quoted_cel(std::string_view text) {
   return out + "'";
 }
 
-// Where a resource has its options.
-struct OptionsHome {
-  std::string_view owner;    // below the spec, with a dot in front; empty: the spec itself
-  std::string_view options;  // below the owner
-};
-
-// The value of an option of `self` or `oldSelf` under the name that counts, the oldest one first, or what holds without it.
-std::string value_of(const Property& property, std::string_view whose, const OptionsHome& home) {
-  const std::string owner = std::string(whose) + std::string(home.owner);
-  const std::string options = owner + std::string(home.options);
-  const std::string has = (home.owner.empty() ? "" : "has(" + owner + ") && ") + "has(" + options + ")";
+// Returns the value of an option of `self` or `oldSelf`, or its default. An older name takes precedence. `at` is the path of the options.
+std::string value_of(const Property& property, std::string_view whose, std::string_view at) {
+  std::string options = concat({whose, ".spec"});
+  std::string has = "has(" + options + ")";
+  for (const std::string_view part : split(at, '.')) {
+    options += concat({".", part});
+    has += " && has(" + options + ")";
+  }
   const std::string otherwise = quoted_cel(default_in_image(property));
   std::string out = "(!(" + has + ") ? " + otherwise + " : ";
   const auto add = [&](std::string_view name) {
@@ -99,15 +105,15 @@ std::string value_of(const Property& property, std::string_view whose, const Opt
   return out + otherwise + ")";
 }
 
-void add_options(Product product, const OptionsHome& home, std::vector<CelChange>& out) {
+void add_options(Product product, std::string_view at, std::vector<CelChange>& out) {
   for (const Property& property : properties_of(product)) {
     if (!is_immutable_option(property) || property.immutable == Immutable::unknown) continue;
-    const std::string is = value_of(property, "self", home);
-    const std::string was = value_of(property, "oldSelf", home);
+    const std::string is = value_of(property, "self", at);
+    const std::string was = value_of(property, "oldSelf", at);
     std::string rule = is + " == " + was;
     const std::string db = " == " + quoted_cel(kDbLedgerStorage);
     if (only_adds_directories(property, "/a", "/a,/b")) {
-      const std::string storage = value_of(*find_property(product, kLedgerStorageOption).property, "self", home);
+      const std::string storage = value_of(*find_property(product, kLedgerStorageOption).property, "self", at);
       rule += " || " + is + ".startsWith(" + was + " + ',') && !(" + storage + db + ")";
     }
     if (property.key() == kLedgerStorageOption) rule = "(" + is + db + ") == (" + was + db + ")";
@@ -115,8 +121,7 @@ void add_options(Product product, const OptionsHome& home, std::vector<CelChange
                                        ? " can only be changed by appending directories (and not at all with DbLedgerStorage)"
                                    : property.key() == kLedgerStorageOption ? " cannot be changed to or from DbLedgerStorage"
                                                                             : " cannot be changed after the cluster is created";
-    out.push_back(
-        {{}, std::move(rule), "the option " + std::string(property.key()) + std::string(limit) + ", because existing data depends on it"});
+    out.push_back(resource_rule(at, rule, concat({"the option ", property.key(), limit, ", because existing data depends on it"})));
   }
 }
 
@@ -127,22 +132,23 @@ std::vector<CelChange> server_change_rules(const KnownKind& known) {
   if (known.spec == kPravegaCluster.spec) {
     out.push_back(no_downgrade("version"));
     add_storage(out);
-    add_options(Product::pravega, {".pravega", ".options"}, out);
+    add_options(Product::pravega, "pravega.options", out);
   } else if (known.spec == kBookkeeperCluster.spec) {
     out.push_back(no_downgrade("version"));
-    add_options(Product::bookkeeper, {"", ".options"}, out);
+    add_options(Product::bookkeeper, "options", out);
   } else if (known.spec == kZookeeperCluster.spec) {
     out.push_back(no_downgrade("image.tag"));
-    out.push_back(
-        {{},
-         "[[self, oldSelf].map(s, has(s.replicas) ? s.replicas : 3)].all(n, n[0] >= n[1] || "
-         "(n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1])",
-         "to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number"});
-    out.push_back({{},
-                   "[[self, oldSelf].map(s, !has(s.tls) ? 0 : !has(s.tls.quorum) ? 3 : s.tls.quorum == 'plain' ? 0 : "
-                   "s.tls.quorum == 'accept' ? 1 : s.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1)",
-                   "tls.quorum must change one step at a time (plain, accept, prefer, require); otherwise the ZooKeeper servers cannot "
-                   "communicate during the rolling restart"});
+    out.push_back(resource_rule(
+        "replicas",
+        "[[self, oldSelf].map(s, has(s.spec) && has(s.spec.replicas) ? s.spec.replicas : 3)].all(n, n[0] >= n[1] || "
+        "(n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1])",
+        "to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number"));
+    out.push_back(resource_rule(
+        "tls.quorum",
+        "[[self, oldSelf].map(s, !has(s.spec) || !has(s.spec.tls) ? 0 : !has(s.spec.tls.quorum) ? 3 : s.spec.tls.quorum == 'plain' ? 0 : "
+        "s.spec.tls.quorum == 'accept' ? 1 : s.spec.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1)",
+        "tls.quorum must change one step at a time (plain, accept, prefer, require); otherwise the ZooKeeper servers cannot "
+        "communicate during the rolling restart"));
   }
   return out;
 }

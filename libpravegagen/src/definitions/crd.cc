@@ -63,11 +63,13 @@ Value status_schema(bool is_zookeeper) {
                                        {"message", text()},
                                        {"lastUpdateTime", text()},
                                        {"lastTransitionTime", text()}}));
+  Value conditions = list_of(std::move(condition));
+  conditions.set("maxItems", std::int32_t{32});  // The API server needs a bound to estimate the cost of the rules that read the conditions.
   Value members = object(Value::map({{"ready", list_of(text())}, {"unready", list_of(text())}}));
   const Value memory = Value::map({{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}});
   Value properties = Value::map({{"observedGeneration", Value::map({{"type", "integer"}, {"format", "int64"}})},
                                  {"pravegagen", memory},
-                                 {"conditions", list_of(std::move(condition))},
+                                 {"conditions", std::move(conditions)},
                                  {"currentVersion", text()},
                                  {"targetVersion", text()},
                                  {"replicas", number()},

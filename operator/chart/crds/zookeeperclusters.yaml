@@ -4181,10 +4181,6 @@ spec:
               message: "only one pod can bind to a named volume: remove volumeName from spec"
             - rule: "(has(self.replicas) ? self.replicas : 3) < 2 || !has(self.persistence) || !has(self.persistence.dataLogVolumeClaimTemplate) || !has(self.persistence.dataLogVolumeClaimTemplate.volumeName)"
               message: "only one pod can bind to a named volume: remove volumeName from dataLogVolumeClaimTemplate"
-            - rule: "[[self, oldSelf].map(s, has(s.replicas) ? s.replicas : 3)].all(n, n[0] >= n[1] || (n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1])"
-              message: to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number
-            - rule: "[[self, oldSelf].map(s, !has(s.tls) ? 0 : !has(s.tls.quorum) ? 3 : s.tls.quorum == 'plain' ? 0 : s.tls.quorum == 'accept' ? 1 : s.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1)"
-              message: tls.quorum must change one step at a time (plain, accept, prefer, require); otherwise the ZooKeeper servers cannot communicate during the rolling restart
           status:
             type: object
             properties:
@@ -4211,6 +4207,7 @@ spec:
                       type: string
                     lastTransitionTime:
                       type: string
+                maxItems: 32
               currentVersion:
                 type: string
               targetVersion:
@@ -4239,9 +4236,15 @@ spec:
               metaRootCreated:
                 type: boolean
         x-kubernetes-validations:
-        - rule: "!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.image) || !has(oldSelf.spec.image) || !has(self.spec.image.tag) || !has(oldSelf.spec.image.tag) || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.image.tag == oldSelf.status.currentVersion || !self.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"
+        - rule: "!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.image) || !has(oldSelf.spec.image) || !has(self.spec.image.tag) || !has(oldSelf.spec.image.tag) || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.image.tag == oldSelf.status.currentVersion || !self.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2]))) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
           message: downgrades are not supported, because an older version might not read data written by a newer one
           fieldPath: .spec.image.tag
+        - rule: "[[self, oldSelf].map(s, has(s.spec) && has(s.spec.replicas) ? s.spec.replicas : 3)].all(n, n[0] >= n[1] || (n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1]) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
+          message: to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number
+          fieldPath: .spec.replicas
+        - rule: "[[self, oldSelf].map(s, !has(s.spec) || !has(s.spec.tls) ? 0 : !has(s.spec.tls.quorum) ? 3 : s.spec.tls.quorum == 'plain' ? 0 : s.spec.tls.quorum == 'accept' ? 1 : s.spec.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
+          message: tls.quorum must change one step at a time (plain, accept, prefer, require); otherwise the ZooKeeper servers cannot communicate during the rolling restart
+          fieldPath: .spec.tls.quorum
     subresources:
       status: {}
       scale:

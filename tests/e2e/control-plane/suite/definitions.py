@@ -280,7 +280,7 @@ def never_applied(definitions, refusals):
     heard = "\n".join(refusals)
     found = {}
     for definition in definitions:
-        schema = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]
+        schema = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
         for rule in validations(schema):
             missing = rule["message"] not in heard
             found[f"{definition['spec']['names']['kind']}: {rule['message']}"] = ["nothing was refused by it"] if missing else []
@@ -390,6 +390,10 @@ UPDATES = (
     ("TLS among members, the first step", ENSEMBLE, {}, {"tls": {"secretName": "s", "quorum": "accept"}}, True),
     ("TLS among members, the last step", ENSEMBLE, {"tls": {"secretName": "s", "quorum": "prefer"}}, {"tls": {"secretName": "s"}}, True),
     ("TLS among members taken away at once", ENSEMBLE, {"tls": {"secretName": "s"}}, {}, False),
+    ("a first spec with another count of containers", PRAVEGA, None,
+     options(controller__container__count="8", pravegaservice__container__count="8"), False),
+    ("a first spec with two members", ENSEMBLE, None, {"replicas": 2}, False),
+    ("the spec of seven members removed", ENSEMBLE, {"replicas": 7}, None, False),
     ("three members for seven", ENSEMBLE, {"replicas": 7}, {"replicas": 3}, False),
 )
 
@@ -407,11 +411,11 @@ def option_updates(definitions):
     for definition in definitions:
         version = next(v for v in definition["spec"]["versions"] if v["served"])
         kind = (f"{definition['spec']['group']}/{version['name']}", definition["spec"]["names"]["kind"])
-        for rule in validations(version["schema"]["openAPIV3Schema"]["properties"]["spec"]):
+        for rule in validations(version["schema"]["openAPIV3Schema"]):
             found = OPTION_RULE.match(rule["message"])
             if not found:
                 continue
-            otherwise = re.search(r"'([^']*)'\)$", rule["rule"]).group(1)
+            otherwise = re.search(r"'([^']*)'\)(?: \|\| has\(oldSelf.status\).*)?$", rule["rule"]).group(1)
             other = OTHER_VALUES.get(otherwise) or (str(int(otherwise) + 1) if otherwise.isdigit() else "/other")
             after = {"options": {found.group(1): other}}
             if kind == BOOKIES:
