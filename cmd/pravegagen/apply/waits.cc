@@ -6,15 +6,16 @@
 #include <utility>
 #include <vector>
 
+#include "program/metadata.h"
 #include "text/trim.h"
 
 namespace cli {
 
 namespace {
 
+using pvg::condition_of;
+using pvg::is_condition_true;
 using pvg::Value;
-using pvg::reconcile::condition_of;
-using pvg::reconcile::is_condition_true;
 using pvg::reconcile::observation_state;
 
 // Without --timeout, a wait for pods fails after this long without progress.

@@ -6,6 +6,7 @@
 #include "commands/plan.h"
 #include "compare/object_shapes.h"
 #include "model/checksum.h"
+#include "plan/restart.h"
 #include "program/metadata.h"
 #include "reconcile/conditions.h"
 #include "reconcile/resource_status.h"
@@ -96,6 +97,15 @@ class Stepper {
     return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
   }
 
+  // A workload has the annotation from the request for a restart until its end.
+  [[nodiscard]] bool has_marked_workload() const {
+    const ObjectIndex live(input_.live);
+    return std::ranges::any_of(input_.rendered, [&](const ComparedObject& object) {
+      const ComparedObject* same = is_workload(object) ? live.find(object) : nullptr;
+      return same != nullptr && !at(same->tree, {"metadata", "annotations"}).text_at(kRestartAnnotation).empty();
+    });
+  }
+
   std::optional<NextStep> continue_plan() {
     reconcile::Verdict verdict{};
     std::optional<NextStep> out = reconcile::continue_plan(progress_, input_.live, accepts_missing_pods_, input_.now, verdict);
@@ -145,6 +155,7 @@ class Stepper {
         if (const ComparedObject* same = live.find(object)) keep_operator_marks(same->tree, object.tree);
       }
     }
+    const bool has_restart = has_requests() || has_marked_workload();
     PreviousState state = live_state(input_.live, std::move(input_.rendered), input_.run, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
@@ -154,8 +165,8 @@ class Stepper {
     std::vector<Stage>& stages = plan.stages.stages;
     if (!has_finished() && plan.stages.blockers.empty()) stages.insert(stages.end(), input_.checks.begin(), input_.checks.end());
     // A requested restart needs no approval, but it does not approve other changes to the pods.
-    const auto changes_workload = [](const ObjectDifference& difference) { return is_workload(difference.object); };
-    const bool is_requested = has_requests() && std::ranges::none_of(plan.differences, changes_workload);
+    const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
+    const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
     NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
     if (out.state == State::done) out.message = std::move(tolerated);
     out.plan = plan_value(plan);

@@ -30,13 +30,6 @@ Pods pods_of(const ComparedObject& workload) {
           live_number(workload.tree, "status.observedGeneration") >= live_number(workload.tree, "metadata.generation")};
 }
 
-bool has_condition(const Value& tree, std::string_view type) {
-  const Value* conditions = member_at(tree, "status.conditions");
-  return conditions != nullptr && conditions->is_list() &&
-         std::any_of(conditions->items().begin(), conditions->items().end(),
-                     [&](const Value& one) { return one.text_at("type") == type && one.text_at("status") == "True"; });
-}
-
 // What the first container of a Job's pod runs: all that Jobs of plans differ in.
 const Value* first_container(const Value& job) {
   const Value* containers = member_at(job, "spec.template.spec.containers");
@@ -119,7 +112,7 @@ bool LiveState::lacks_claims(const ComparedObject& set) const {
 
 bool LiveState::is_under_way(const ComparedObject& job) const {
   const ComparedObject* live = find(job);
-  if (live == nullptr || !metadata_text(live->tree, "deletionTimestamp").empty() || has_condition(live->tree, "Failed") ||
+  if (live == nullptr || !metadata_text(live->tree, "deletionTimestamp").empty() || is_condition_true(live->tree, "Failed") ||
       !runs_the_same(live->tree, job.tree)) {
     return false;
   }
@@ -135,7 +128,7 @@ bool LiveState::is_under_way(const ComparedObject& job) const {
   });
 }
 
-bool LiveState::is_complete(const ComparedObject& job) const { return is_under_way(job) && has_condition(find(job)->tree, "Complete"); }
+bool LiveState::is_complete(const ComparedObject& job) const { return is_under_way(job) && is_condition_true(find(job)->tree, "Complete"); }
 
 std::int64_t LiveState::pods_with_claims(const ComparedObject& set, std::int64_t replicas) const {
   const std::vector<std::string> templates = claim_templates(set);

@@ -115,7 +115,7 @@ class Replacement {
   // Whether an interrupted plan has already replaced every PVC. The new server may be starting, so its volumes must stay.
   [[nodiscard]] bool has_new_claims(const ComparedObject& check) const {
     const ComparedObject* job = live_.find(check);
-    if (job == nullptr || !has_true_condition(*job, "Complete")) return false;
+    if (job == nullptr || !is_condition_true(job->tree, "Complete")) return false;
     for (const std::string& name : pod_.claims()) {
       const ComparedObject* claim = pod_.live_claim(live_, name);
       if (claim == nullptr || is_lost(*claim) || !is_created_before(*job, *claim)) return false;

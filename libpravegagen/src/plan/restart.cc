@@ -35,16 +35,6 @@ constexpr auto kRestartNames = std::to_array<RestartName>({
     {"controller", Component::controller, "PravegaCluster"},
 });
 
-// The value of the annotation between the change of a Certificate and the start of the restart.
-constexpr std::string_view kAwaitsCertificate = "certificate";
-
-// The value of --restart is COMPONENT, or COMPONENT/NAME for the pods of one custom resource.
-bool names_workload(std::string_view value, const ComparedObject& object) {
-  const auto known = std::ranges::find(kRestartNames, object.node->component, &RestartName::component);
-  if (!is_workload(object) || known == kRestartNames.end()) return false;
-  return value == known->name || value == concat({known->name, "/", metadata_text(object.node->origin->root, "name")});
-}
-
 Step step_on(Operation operation, const ComparedObject& object, Value details = {}) {
   return {operation, object.api_version, object.kind, object.namespace_, object.name, {}, std::move(details)};
 }
@@ -119,6 +109,7 @@ class RestartFinder {
     if (has_outdated_names(before, workload)) {
       return Restart{" so that they advertise their names under Service/" + std::string(governing_service(workload))};
     }
+    if (restart_annotation(workload, state_) == kRestartRequested) return Restart{};
     if (!restart_annotation(workload, state_).empty()) return Restart{", continuing an interrupted restart"};
     const auto is_named = [&](const std::string& value) { return names_workload(value, workload); };
     if (before != nullptr && std::ranges::any_of(input_.restart, is_named)) return Restart{};
@@ -139,7 +130,7 @@ class RestartFinder {
     Restart restart{" to load the new certificate", Risk::disruptive};
     if (certificates_.empty()) return restart;
     const Component component = workload.node->component;
-    const bool is_interrupted = restart_annotation(workload, state_) == kAwaitsCertificate;
+    const bool is_interrupted = restart_annotation(workload, state_) == kRestartAwaitsCertificate;
     for_each_reference(workload, [&](const std::string& key) {
       const auto found = certificates_.find(key);
       if (found == certificates_.end() || std::ranges::count(restart.certificates, found->second) > 0) return;
@@ -180,6 +171,12 @@ class RestartFinder {
 };
 
 }  // namespace
+
+bool names_workload(std::string_view value, const ComparedObject& object) {
+  const auto known = std::ranges::find(kRestartNames, object.node->component, &RestartName::component);
+  if (!is_workload(object) || known == kRestartNames.end()) return false;
+  return value == known->name || value == concat({known->name, "/", metadata_text(object.node->origin->root, "name")});
+}
 
 void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
   for (const std::string& name : input.restart) {
@@ -224,7 +221,7 @@ bool await_certificate(const Change& change, const RolloutState& state, Stage& s
   auto position = stage.actions.begin();
   for (auto [entry, end] = state.certificate_users.equal_range(change.after); entry != end; ++entry) {
     const ComparedObject& user = *entry->second;
-    Action mark = set_restart_annotation("Record that " + kubectl::title_of(user) + " needs a restart", user, kAwaitsCertificate);
+    Action mark = set_restart_annotation("Record that " + kubectl::title_of(user) + " needs a restart", user, kRestartAwaitsCertificate);
     position = stage.actions.insert(position, std::move(mark)) + 1;
   }
   stage.actions.push_back(wait_for_certificate(*change.after));

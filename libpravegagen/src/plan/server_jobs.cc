@@ -114,15 +114,9 @@ const ComparedObject* ServerPod::live_claim(const LiveState& live, const std::st
 }
 
 bool ServerPod::is_ready(const LiveState& live) const {
-  if (const ComparedObject* pod = live_pod(live)) return has_true_condition(*pod, "Ready");
+  if (const ComparedObject* pod = live_pod(live)) return is_condition_true(pod->tree, "Ready");
   const ComparedObject* counted = live.find(set);
   return counted != nullptr && at(counted->tree, {"status", "readyReplicas"}) == Value(replicas_of(*counted).value_or(1));
-}
-
-bool has_true_condition(const ComparedObject& object, std::string_view type) {
-  const Value::List& conditions = items(at(object.tree, {"status", "conditions"}));
-  return std::any_of(conditions.begin(), conditions.end(),
-                     [&](const Value& one) { return one.text_at("type") == type && one.text_at("status") == "True"; });
 }
 
 // The API server writes all times in UTC and with the same length.

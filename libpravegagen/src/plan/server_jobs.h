@@ -35,8 +35,6 @@ struct ServerPod {
   [[nodiscard]] bool is_ready(const LiveState& live) const;
 };
 
-// Whether the live object has a condition of this type with the status "True".
-[[nodiscard]] bool has_true_condition(const ComparedObject& object, std::string_view type);
 // Whether the first live object was created before the second one.
 [[nodiscard]] bool is_created_before(const ComparedObject& one, const ComparedObject& other);
 

@@ -80,6 +80,16 @@ const Table& table_of<ObjectMetadata>() {
 const Table& metadata_table() { return table_of<ObjectMetadata>(); }
 std::span<const std::string_view> metadata_server_keys() { return kServerKeys; }
 
+const Value& condition_of(const Value& object, std::string_view type) {
+  static const Value kNoCondition;
+  for (const Value& one : items(at(object, {"status", "conditions"}))) {
+    if (one.text_at("type") == type) return one;
+  }
+  return kNoCondition;
+}
+
+bool is_condition_true(const Value& object, std::string_view type) { return condition_of(object, type).text_at("status") == "True"; }
+
 Metadata decode_metadata(DecodeContext& context) {
   const Value* given = context.document().root.find("metadata");
   const Path root;

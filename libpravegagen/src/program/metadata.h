@@ -31,6 +31,10 @@ struct Metadata {
   return at(root, "metadata").text_at(member);
 }
 
+// Returns the entry of status.conditions with this type, or a null value.
+[[nodiscard]] const Value& condition_of(const Value& object, std::string_view type);
+[[nodiscard]] bool is_condition_true(const Value& object, std::string_view type);
+
 // Of the document's root. A missing or illegal name is reported, and so is a misspelt key: `namepsace` would silently
 // put the objects elsewhere.
 [[nodiscard]] Metadata decode_metadata(DecodeContext& context);

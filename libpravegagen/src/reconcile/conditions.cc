@@ -57,16 +57,6 @@ std::int64_t integer_at(const Value& value, std::initializer_list<std::string_vi
   return number.kind() == Kind::integer ? number.integer() : 0;
 }
 
-const Value& condition_of(const Value& object, std::string_view type) {
-  static const Value kNoCondition;
-  for (const Value& one : items(at(object, {"status", "conditions"}))) {
-    if (one.text_at("type") == type) return one;
-  }
-  return kNoCondition;
-}
-
-bool is_condition_true(const Value& object, std::string_view type) { return condition_of(object, type).text_at("status") == "True"; }
-
 bool is_being_deleted(const Value& object) { return !metadata_text(object, "deletionTimestamp").empty(); }
 
 bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }

@@ -15,10 +15,6 @@ namespace pvg::reconcile {
 // Returns the integer at a path of keys, or 0.
 [[nodiscard]] std::int64_t integer_at(const Value& value, std::initializer_list<std::string_view> keys);
 
-// Returns the entry of status.conditions with this type, or a null value.
-[[nodiscard]] const Value& condition_of(const Value& object, std::string_view type);
-[[nodiscard]] bool is_condition_true(const Value& object, std::string_view type);
-
 [[nodiscard]] bool is_being_deleted(const Value& object);
 [[nodiscard]] bool is_pod_ready(const Value& pod);
 [[nodiscard]] std::string_view pod_revision(const Value& pod);

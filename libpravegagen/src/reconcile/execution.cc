@@ -103,6 +103,11 @@ class ActionRun {
     Value current = object_;
     strip_server_fields(current, manifest);
     current.find("metadata")->erase("finalizers");
+    // The annotation stays if the restart is still to come. Otherwise, this change replaces all pods, which completes the restart.
+    if (Value* annotations = member_at(current, "metadata.annotations");
+        annotations != nullptr && action_.find("precedesRestart") != nullptr) {
+      annotations->erase(kRestartAnnotation);
+    }
     if (metadata_text(manifest, "namespace").empty()) current.find("metadata")->erase("namespace");
     const auto as_list = [&](const Value& tree) {
       return std::vector<ComparedObject>{
@@ -186,13 +191,18 @@ class ActionRun {
   // The annotation lists the pods that existed when the restart began, so that an interrupted restart does not restart a pod twice.
   Outcome restart() {
     const std::string generation = std::to_string(integer_at(object_, {"metadata", "generation"}));
+    const std::string_view state = at(object_, {"metadata", "annotations"}).text_at(kRestartAnnotation);
     if (target_.text_at("kind") != "StatefulSet") {
-      const Value annotations = Value::map({{"kubectl.kubernetes.io/restartedAt", "generation " + generation}});
-      const Value pods = Value::map({{"metadata", Value::map({{"annotations", annotations}})}});
-      return write(patch_write(object_, Value::map({{"spec", Value::map({{"template", pods}})}})));
+      if (state == kRestartStarted) return {};
+      const auto annotated = [](std::string_view key, std::string_view value) {
+        return Value::map({{"metadata", Value::map({{"annotations", Value::map({{key, value}})}})}});
+      };
+      Value patch = state.empty() ? Value(Value::Map()) : annotated(kRestartAnnotation, kRestartStarted);
+      patch.set("spec", Value::map({{"template", annotated("kubectl.kubernetes.io/restartedAt", "generation " + generation)}}));
+      return write(patch_write(object_, std::move(patch)));
     }
     const std::int64_t replicas = integer_at(object_, {"spec", "replicas"});
-    const std::vector<std::string_view> old_pods = split(at(object_, {"metadata", "annotations"}).text_at(kRestartAnnotation), ' ');
+    const std::vector<std::string_view> old_pods = split(state, ' ');
     if (old_pods.front() != generation) {
       std::string record = generation;
       for (std::int64_t i = 0; i < replicas; ++i) record.append(" ").append(metadata_text(pod(i), "uid"));
@@ -229,6 +239,14 @@ class ActionRun {
   bool repeats_ = false;
 };
 
+void mark_changes_of(const Value& restarted, Value::List& actions) {
+  for (Value& action : actions) {
+    const auto is_same = [&](std::string_view key) { return at(action, "object").text_at(key) == restarted.text_at(key); };
+    if (action.text_at("operation") == "change" && is_same("kind") && is_same("namespace") && is_same("name"))
+      action.set("precedesRestart", true);
+  }
+}
+
 }  // namespace
 
 Value::List action_list(const Stages& stages) {
@@ -239,6 +257,7 @@ Value::List action_list(const Stages& stages) {
       for (Value action : items(at(stage, list))) {
         action.erase("command");
         for (const std::string_view member : {"number", "title", "component", "risk"}) action.set(member, at(stage, member));
+        if (action.text_at("operation") == "restart") mark_changes_of(at(action, "object"), out);
         out.push_back(std::move(action));
       }
     }

@@ -101,8 +101,10 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
     Value::List owners = items(at(current, {"metadata", "ownerReferences"}));
     if (same == nullptr || !is_owned_by_origin(object, *same)) {
       const bool is_generated = at(current, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
-      // A ZookeeperCluster can name the ServiceAccount of a user or of another ZookeeperCluster. That account stays as it is.
-      if (same != nullptr && object.kind == "ServiceAccount" && (!controller.is_null() || !is_generated)) {
+      // A ZookeeperCluster can name the ServiceAccount of a user or of another ZookeeperCluster. The ConfigMap that `envVars`
+      // names always belongs to a user. These objects stay as they are.
+      const bool is_shared_account = object.kind == "ServiceAccount" && (!controller.is_null() || !is_generated);
+      if (same != nullptr && (is_shared_account || object.node->role == Role::variables)) {
         Value shared = current;
         strip_server_fields(shared, object.tree);
         object.tree = std::move(shared);

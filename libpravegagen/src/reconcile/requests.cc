@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "model/checksum.h"
+#include "plan/restart.h"
 #include "program/metadata.h"
 #include "reconcile/resource_groups.h"
+#include "reconcile/writes.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 
@@ -62,11 +64,30 @@ void add_pending_requests(const Value& resource, const Value& requests, std::vec
   for (const std::string& component : named) restart.push_back(concat({component, "/", metadata_text(resource, "name")}));
 }
 
-Value handled_requests(const Value& resource, const Value& requests, bool are_carried_out) {
-  if (are_carried_out) return requests;
-  Value::Map kept = members(recorded(resource, "handled"));
-  erase_if(kept, [&](const Member& request) { return requests.find(request.key) == nullptr; });
-  return kept;
+Value::List restart_marks(const std::vector<std::string>& restart, const std::vector<ComparedObject>& rendered,
+                          const std::vector<ComparedObject>& live) {
+  Value::List out;
+  const ObjectIndex index(live);
+  for (const ComparedObject& object : rendered) {
+    const bool is_named = std::ranges::any_of(restart, [&](const std::string& value) { return names_workload(value, object); });
+    const ComparedObject* workload = is_named ? index.find(object) : nullptr;
+    if (workload == nullptr) continue;
+    // Any other value belongs to a restart that is under way, and the pods that it has restarted must restart again.
+    const std::string_view state = at(workload->tree, {"metadata", "annotations"}).text_at(kRestartAnnotation);
+    if (state == kRestartRequested || state == kRestartAwaitsCertificate) continue;
+    out.push_back(metadata_write(workload->tree, "annotations", Value::map({{kRestartAnnotation, kRestartRequested}})));
+  }
+  return out;
+}
+
+Value handled_requests(const Value& resource, const Value& requests, bool are_restarts_marked, bool is_replaced) {
+  Value out = Value(Value::Map());
+  for (const Member& request : members(requests)) {
+    const bool is_handled = request.key == "replace" ? is_replaced : are_restarts_marked;
+    const Value& value = is_handled ? request.value : at(recorded(resource, "handled"), request.key);
+    if (!value.is_null()) out.set(request.key, value);
+  }
+  return out;
 }
 
 }  // namespace pvg::reconcile

@@ -17,7 +17,12 @@ namespace pvg::reconcile {
 void add_pending_requests(const Value& resource, const Value& requests, std::vector<std::string>& restart,
                           std::vector<std::string>& replace);
 
-// Returns the requests to record. Until they are carried out, the record only forgets those that were withdrawn.
-[[nodiscard]] Value handled_requests(const Value& resource, const Value& requests, bool are_carried_out);
+// Returns the writes that store the requested restarts in the workloads, where every plan finds them. A restart starts only after these
+// writes and the status that follows them, so it happens exactly once even if the operator is killed.
+[[nodiscard]] Value::List restart_marks(const std::vector<std::string>& restart, const std::vector<ComparedObject>& rendered,
+                                        const std::vector<ComparedObject>& live);
+
+// Returns the requests to record. A replacement counts when it is complete, and a restart when no mark is missing.
+[[nodiscard]] Value handled_requests(const Value& resource, const Value& requests, bool are_restarts_marked, bool is_replaced);
 
 }  // namespace pvg::reconcile

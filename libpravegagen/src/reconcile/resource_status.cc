@@ -55,6 +55,8 @@ bool describe_step(const NextStep& step, const Value& resource, ClusterStatus& h
   if (step.state == State::wait && is_current) {
     if (pods.holds) message += ". " + pods.message;
     is_stalled = step.waited_seconds >= timeout_minutes(resource) * 60;
+    if (is_stalled && !pods.holds && !health.unready_pods.empty())
+      message += ". Pods that are not ready: " + join(health.unready_pods, ", ");
     if (is_stalled) reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
   }
   // A cluster that only waits for an approval runs what its resource specifies.

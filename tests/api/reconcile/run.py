@@ -3,88 +3,13 @@
 import copy
 import datetime
 import json
-import pathlib
-import subprocess
 import sys
 import unittest
 
-import jsonschema
-import yaml
-from memory_cluster import ApiError, MemoryCluster
+from client import API_VERSIONS, BK, DRIVER, PV, ROOT, ZK, InvalidError, LoopTest, call, check_schema, resource
+from memory_cluster import ApiError
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-DRIVER = subprocess.Popen([sys.argv.pop(1)], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 EVERY_WRITE = "--all" in sys.argv
-ZK, BK, PV = ("ZookeeperCluster", "zk"), ("BookkeeperCluster", "bk"), ("PravegaCluster", "pravega")
-API_VERSIONS = {ZK[0]: "zookeeper.pravega.io/v1beta1", BK[0]: "bookkeeper.pravega.io/v1alpha1", PV[0]: "pravega.pravega.io/v1beta1"}
-RECORDING = ROOT / "tests/parity/cases/stack-zk-bk-pravega"
-SCHEMAS = {f"file:///{name}": json.loads((ROOT / "docs" / name).read_text()) for name in ("results.schema.json", "plan.schema.json")}
-
-
-class InvalidError(Exception):
-    pass
-
-
-def call(action, inputs, live, **options):
-    texts = {"inputs": {f"input-{i}": text.encode() for i, text in enumerate(inputs)}, "live": {name: text.encode() for name, text in live.items()}}
-    head = {field: [{"name": name, "size": len(text)} for name, text in named.items()] for field, named in texts.items() if named}
-    request = b"".join([json.dumps({"action": action, "options": options, **head}).encode(), b"\n", *texts["inputs"].values(), *texts["live"].values()])
-    DRIVER.stdin.write(b"%d\n%s" % (len(request), request))
-    DRIVER.stdin.flush()
-    line, _, output = DRIVER.stdout.read(int(DRIVER.stdout.readline())).partition(b"\n")
-    if json.loads(line)["status"]:
-        raise InvalidError([one["message"] for one in json.loads(line)["diagnostics"]])
-    return json.loads(output)
-
-
-def check_schema(action, output):
-    resolver = jsonschema.RefResolver("", {}, store=SCHEMAS)
-    jsonschema.Draft202012Validator({"$ref": f"file:///results.schema.json#/properties/{action}"}, resolver=resolver).validate(output)
-
-
-def resource(key, **spec):
-    return {"apiVersion": API_VERSIONS[key[0]], "kind": key[0], "metadata": {"name": key[1], "namespace": "default"}, "spec": spec}
-
-
-class LoopTest(unittest.TestCase):
-    def setUp(self):
-        self.cluster = MemoryCluster()
-        self.progress = {}
-        self.writes = []
-
-    def answered(self, action, inputs, **options):
-        live = dict(self.progress)
-        while "reads" in (output := call(action, inputs, live, **options)):
-            live |= {read["id"]: json.dumps(self.cluster.read(read)) for read in output["reads"]}
-        return output
-
-    def perform(self, step, key):
-        for write in step.get("writes", []):
-            self.cluster.write(write)
-            self.writes.append(write)
-        self.progress[key] = step.get("progress", "")
-
-    def add_upstream_cluster(self):
-        """Creates the objects that the upstream operators were recorded to create, and returns their resources."""
-        resources = list(yaml.safe_load_all((RECORDING / "input.yaml").read_text()))
-        for one in resources:
-            self.cluster.store({**one, "metadata": {**one["metadata"], "finalizers": ["cleanUpZookeeper"]}})
-        for obj in json.loads((RECORDING / "expected.json").read_text())["items"]:
-            owner = next(one for one in resources if obj["metadata"]["name"].startswith(one["metadata"]["name"]))
-            uid = self.cluster.get(owner["kind"], owner["metadata"]["name"])["metadata"]["uid"]
-            reference = {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": owner["metadata"]["name"], "uid": uid, "controller": True,
-                         "blockOwnerDeletion": True}
-            obj["metadata"]["ownerReferences"] = [reference]
-            for claim in obj.get("spec", {}).get("volumeClaimTemplates") or []:
-                if owner["kind"] == ZK[0]:
-                    claim["metadata"]["labels"]["uid"] = uid
-                    obj["metadata"]["labels"]["owner-rv"] = "7"
-                else:
-                    claim["metadata"]["ownerReferences"] = [reference]
-            self.cluster.store(obj)
-        for _ in range(3):
-            self.cluster.tick()
-        return resources
 
 
 class NextTest(LoopTest):
@@ -295,11 +220,20 @@ class OperatorTest(LoopTest):
         self.assertLessEqual(others.items(), self.cluster.uids("Pod").items())
 
     def test_data_loss_is_never_planned(self):
-        self.install()
-        self.cluster.patch(*BK, {"spec": {"options": {"ledgerDirectories": "/other"}}})
-        self.settle()
-        self.assertIn(self.condition(BK, "Stalled")["reason"], ("DataLoss", "Forbidden"))
-        self.assertEqual({write.get("subresource") for write in self.writes}, {"status"})
+        """The CRDs admit these changes while a resource is stalled."""
+        self.install(resource(ZK, replicas=7), resource(BK), resource(PV))
+        self.cluster.store({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys", "namespace": "default"}})
+        start = self.cluster.objects
+        counts = {"pravegaservice.container.count": "48", "controller.container.count": "48"}
+        for key, spec in ((BK, {"options": {"ledgerDirectories": "/other"}}), (BK, {"version": "0.12.0"}), (PV, {"version": "0.12.0"}),
+                          (PV, {"pravega": {"options": counts}}), (ZK, {"image": {"tag": "0.2.14"}}), (ZK, {"replicas": 3}),
+                          (ZK, {"tls": {"secretName": "keys"}})):
+            with self.subTest(spec=spec):
+                self.cluster.objects, self.progress, self.writes = copy.deepcopy(start), {}, []
+                self.cluster.patch(*key, {"spec": spec})
+                self.settle()
+                self.assertEqual({write.get("subresource") for write in self.writes}, {"status"})
+                self.assertIn(self.condition(key, "Stalled")["reason"], ("DataLoss", "Forbidden"), self.condition(key, "Stalled"))
 
     def test_new_defaults_need_approval(self):
         self.install(resource(ZK))
@@ -336,6 +270,25 @@ class OperatorTest(LoopTest):
             self.assertEqual(self.restarted_pods(self.progress.clear), [])
             self.assert_ready()
         self.assertEqual(self.restarted_pods(lambda: self.cluster.objects.pop(("Secret", "users"))), [])
+
+    def test_killed_restart_happens_once(self):
+        def check():
+            self.assert_ready()
+            restarts = [write["object"]["name"] for write in self.writes if write["verb"] == "delete" or "spec" in write["body"]]
+            self.assertEqual(restarts, [*(f"pravega-pravega-segment-store-{i}" for i in (2, 1, 0)), "pravega-pravega-controller"])
+            self.assertNotIn("pravegagen.io/restart", json.dumps(self.cluster.all("StatefulSet") + self.cluster.all("Deployment")))
+
+        self.install()
+        self.with_kills(lambda: self.annotate(PV, "restart", "true"), check, stride=1)
+
+    def test_killed_scale_up_keeps_a_requested_restart(self):
+        def change():
+            self.annotate(ZK, "restart", "true")
+            self.cluster.patch(*ZK, {"spec": {"replicas": 5}})
+
+        self.install(resource(ZK))
+        before = set(self.cluster.uids("Pod").values())
+        self.with_kills(change, lambda: self.assertFalse(before & set(self.cluster.uids("Pod").values())), stride=1)
 
     def test_restart_waits_for_a_pod_that_fails_meanwhile(self):
         self.install(resource(ZK))
@@ -380,6 +333,17 @@ class OperatorTest(LoopTest):
         before = copy.deepcopy(self.cluster.get("ServiceAccount", "mine"))
         self.install(resource(ZK, pod={"serviceAccountName": "mine"}))
         self.assertEqual(self.cluster.get("ServiceAccount", "mine"), before)
+
+    def test_config_map_of_a_user_is_left_alone(self):
+        metadata = {"name": "mine", "namespace": "default", "labels": {"team": "streams"}}
+        self.cluster.store({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"PRAVEGA_CLUSTER_NAME": "pravega"}})
+        before = copy.deepcopy(self.cluster.get("ConfigMap", "mine"))
+        self.install(resource(ZK), resource(BK, envVars="mine"), resource(PV))
+        self.assert_ready()
+        self.cluster.patch(*BK, {"spec": {"envVars": None}})
+        self.settle()
+        self.assert_ready()
+        self.assertEqual(self.cluster.get("ConfigMap", "mine"), before)
 
     def test_metadata_is_not_skipped_when_zookeeper_has_stopped(self):
         self.install()
