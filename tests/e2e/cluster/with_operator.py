@@ -80,6 +80,10 @@ def uids(stack: Stack, kinds: str, part: str = "") -> set[str]:
     return {one["metadata"]["uid"] for one in found if part in one["metadata"]["name"]}
 
 
+def zookeeper_cli(stack: Stack, pod: str, *words: str) -> str:
+    return stack.kubectl("exec", pod, "--", "zkCli.sh", "-waitforconnection", *words)
+
+
 def change(stack: Stack, specs: dict[str, dict[str, object]]) -> None:
     for resource, spec in specs.items():
         stack.kubectl("patch", resource, "--type=merge", "-p", json.dumps({"spec": spec}))
@@ -123,7 +127,7 @@ def lifecycle(stack: Stack, install: Callable[[], object], bookkeeper: str, upgr
         (ensemble,) = (one["metadata"]["name"] for one in resources(stack))
         wait_until("only ZooKeeper is left", 120, lambda: " ".join(
             name for name in stack.kubectl("get", "pvc,sts,deploy", "-o", "name").split() if ensemble not in name))
-        nodes = stack.kubectl("exec", f"{ensemble}-0", "--", "zkCli.sh", "ls", "-R", "/").splitlines()
+        nodes = zookeeper_cli(stack, f"{ensemble}-0", "ls", "-R", "/").splitlines()
         require("/zookeeper" in nodes and not any(node.startswith("/pravega/") for node in nodes), f"ZooKeeper still has {nodes[-20:]}")
     create("a new cluster of the same name")
 
@@ -196,8 +200,8 @@ def solr(cluster: Cluster, pravegagen: pathlib.Path, mode: str) -> None:
         wait_ready(stack)
     for member in range(3):
         address = f"{name}-{member}.{name}-headless.default.svc.{cluster.domain}:2181"
-        stack.kubectl("exec", f"{name}-{(member + 1) % 3}", "--", "zkCli.sh", "-server", address, "create", f"/solr-{member}")
-    require("solr-0, solr-1, solr-2" in stack.kubectl("exec", f"{name}-0", "--", "zkCli.sh", "ls", "/"), "a member did not create its node")
+        zookeeper_cli(stack, f"{name}-{(member + 1) % 3}", "-server", address, "create", f"/solr-{member}")
+    require("solr-0, solr-1, solr-2" in zookeeper_cli(stack, f"{name}-0", "ls", "/"), "a member did not create its node")
     (resource,) = resources(stack)
     require(resource["metadata"]["generation"] == 1, f"the spec was changed: {resource['spec']}")
     require(resource["status"]["externalClientEndpoint"] == "N/A", f"the status is {resource['status']}")
@@ -205,7 +209,7 @@ def solr(cluster: Cluster, pravegagen: pathlib.Path, mode: str) -> None:
         change(stack, {f"{ZK_KIND}/{name}": {"replicas": 5}})
     with timed("the ensemble has three members again"):
         change(stack, {f"{ZK_KIND}/{name}": {"replicas": 3}})
-        config = stack.kubectl("exec", f"{name}-0", "--", "zkCli.sh", "config")
+        config = zookeeper_cli(stack, f"{name}-0", "config")
         require(config.count("\nserver.") == 3, f"the members are:\n{config}")
 
 
