@@ -77,7 +77,8 @@ FAULTS = {
     "owner": Fault(put("StatefulSet", BOOKIE, *POD, "securityContext", "fsGroup", value=None), BOOKIE_CRASHES),
     "user": Fault(put("StatefulSet", "zk", *POD, "securityContext", value={"runAsUser": 2000}), "zk-0: keeps crashing", {"zookeeper": {}}),
     "path": Fault(replace(BOOKIE, "BK_ledgerDirectories", "/bk/ledgers-1", "/ledgers-1"), BOOKIE_CRASHES),
-    "heap": Fault(replace(BOOKIE, "BOOKIE_MEM_OPTS", "-Xmx256m", "-Xmx4m"), BOOKIE_CRASHES),
+    # The JVM either runs out of memory or spends all its time collecting garbage.
+    "heap": Fault(replace(BOOKIE, "BOOKIE_MEM_OPTS", "-Xmx256m", "-Xmx4m"), f"{BOOKIE_CRASHES}|{BOOKIE_NOT_READY}"),
     "selector": Fault(put("Service", "zk-client", "spec", "selector", value={"app": "none"}), "Service zk-client: .* matches no pod"),
     "port-name": Fault(put("Service", CONTROLLER, "spec", "ports", value=[{"port": 9090, "targetPort": "rpc"}]),
                        "port 9090 leads to 'rpc'", WITH_PRAVEGA),
