@@ -1834,8 +1834,8 @@ spec:
       annotations:
         description: Clients cannot read or write the container's segments, because its BookKeeper log is disabled. Either an administrator disabled the log, or Pravega could not read it. Check the logs of {{ $labels.pod }} for the cause, and run `bk list` in pravega-admin to find the container.
         summary: A segment container of Pravega pv is offline
-      expr: max by (pod) (pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",exception="DataLogDisabledException"}) > 0
-      for: 2m
+      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",exception="DataLogDisabledException"}[5m])) > 0
+      for: 1m
       labels:
         namespace: streams
         severity: critical
@@ -1843,7 +1843,7 @@ spec:
       annotations:
         description: "{{ $labels.pod }} has been logging errors from long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on the bookies, so writes will be throttled and will eventually stop."
         summary: Pravega pv cannot write to long-term storage
-      expr: max by (pod) (pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}) > 0
+      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}[5m])) > 0
       for: 15m
       labels:
         namespace: streams

@@ -169,14 +169,16 @@ constexpr AlertRow kSegmentStore[] = {
      "5m", kCritical, "Some segment containers of Pravega [[cluster]] are not running",
      "Only {{ $value }} of [[containers]] segment containers are running. Clients cannot read or write the segments that belong to the "
      "other containers."},
-    // Its server goes on trying once a minute.
-    {"SegmentContainerOffline", "max by (pod) (pravega_logged_errors_count{[[series]],exception=\"DataLogDisabledException\"}) > 0", "2m",
-     kCritical, "A segment container of Pravega [[cluster]] is offline",
+    // Pravega keeps reporting the counter of an old error, so the next two alerts require new errors. A segment store retries an offline
+    // container, and a write to unresponsive storage, once a minute.
+    {"SegmentContainerOffline",
+     "max by (pod) (changes(pravega_logged_errors_count{[[series]],exception=\"DataLogDisabledException\"}[5m])) > 0", "1m", kCritical,
+     "A segment container of Pravega [[cluster]] is offline",
      "Clients cannot read or write the container's segments, because its BookKeeper log is disabled. Either an administrator disabled the "
      "log, or Pravega could not read it. Check the logs of {{ $labels.pod }} for the cause, and run `bk list` in pravega-admin to find the "
      "container."},
-    {"LongTermStorageFails", "max by (pod) (pravega_logged_errors_count{[[series]],class=\"StorageWriter\"}) > 0", "15m", kCritical,
-     "Pravega [[cluster]] cannot write to long-term storage",
+    {"LongTermStorageFails", "max by (pod) (changes(pravega_logged_errors_count{[[series]],class=\"StorageWriter\"}[5m])) > 0", "15m",
+     kCritical, "Pravega [[cluster]] cannot write to long-term storage",
      "{{ $labels.pod }} has been logging errors from long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on "
      "the bookies, so writes will be throttled and will eventually stop."},
     // Batching is no throttling: it tells how long the last write took, also when nothing is written.

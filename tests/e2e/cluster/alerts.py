@@ -16,13 +16,11 @@ from functools import partial
 import faults
 import health
 from cluster import Cluster, Failed, timed, wait_until
-from health import Monitored, options, render
+from health import Monitored, render
 
 DWELL = 15  # seconds; each fault lasts at least this long before the next starts, so that unexpected alerts become pending
 HOLD = 60  # seconds; the last fault lasts at least this long, so that unexpected alerts with `for: 15m` fire
 PATIENCE = 240  # seconds; the longest `for` duration is 180 seconds here
-# Pravega reports a logged error until its metric is evicted, after ten minutes by default.
-SETTINGS = {**health.SETTINGS, **options({"metrics.dynamicCache.eviction.duration.minutes": 1})}
 # These alerts look back so far that they outlast their scenarios.
 SLOW_TO_RESOLVE = {"LongTermStorageFullSoon", "ZookeeperElections"}
 
@@ -59,9 +57,7 @@ SCENARIOS = {
               partial(faults.filled, percent=95, claims="ledger-bk-bookie-0 ledger-1-bk-bookie-0 ledger-bk-bookie-1 ledger-1-bk-bookie-1"),
               "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable")),
     "outage": (
-        # A stopping segment container may log a storage error. That error is reported for a minute, which is 20 minutes for the fast rules.
-        Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing",
-              "LongTermStorageFails", masked=True),
+        Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
         Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections"),
         # A new auditor does not wait for lostBookieRecoveryDelay.
         Fault("one pod of each component is lost", partial(faults.lost_pods, Zookeeper=2, Bookie=3, SegmentStore=1, Controller=1),
@@ -160,7 +156,7 @@ def alerts(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     names = os.environ.get("SCENARIOS", "").split() or list(SCENARIOS)
     if unknown := set(names) - set(SCENARIOS):
         raise Failed(f"unknown scenarios: {' '.join(sorted(unknown))}; choose from {' '.join(SCENARIOS)}")
-    stack = Monitored(cluster, render(pravegagen, SETTINGS))
+    stack = Monitored(cluster, render(pravegagen, health.SETTINGS))
     check_coverage(stack, *SCENARIOS.values())
     stack.install()
     run_scenarios(stack, names)

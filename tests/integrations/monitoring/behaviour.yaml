@@ -257,6 +257,12 @@ cases:
     change: {'pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-0",class="StorageWriter",exception="StorageFullException"}': _x60 1+1x100}
     at: 80m
     fires: {LongTermStorageFails: [{labels: {pod: pv-pravega-segment-store-0}}]}
+  - name: errors were logged during a restart, and their counters remain
+    change:
+      pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-0",class="StorageWriter",exception="StorageMetadataException"}: _x60 1 2x100
+      pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-0",class="DurableLog",exception="DataLogDisabledException"}: _x60 1 2x100
+    at: 80m
+    fires: {}
   - name: a container moved, and its series on the old store is still there
     change:
       pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
