@@ -390,7 +390,9 @@ func TestInvalidBesideValid(t *testing.T) {
 		if message := m.await(zkKind, "invalid", "Stalled")["message"].(string); !strings.Contains(message, "PVG") {
 			m.Errorf("the condition has no diagnostic: %s", message)
 		}
-		m.awaitEvent("PVG")
+		if !m.isMortal { // Events follow the status, so a kill between the two loses them.
+			m.awaitEvent("PVG")
+		}
 		m.awaitNone("StatefulSet/invalid")
 	})
 }
@@ -495,6 +497,7 @@ func TestRestartAndReplace(t *testing.T) {
 				delete(kept, key)
 			}
 		}
+		m.delete("PersistentVolumeClaim", "ledger-bk-bookie-1") // A ready bookie with all of its volumes would keep them.
 		m.annotate(bkKind, "bk", "replace", "bk-bookie-1")
 		m.awaitHandled(bkKind, "bk", "replace")
 		m.awaitRecreated(replaced)

@@ -69,6 +69,8 @@ def main() -> int:
             plane.start()
             prepare(plane)
             selection = ["-measure", "-test.run=SettledClusters"] if options.measure else [f"-all={options.all}", f"-test.run={options.run}"]
+            if options.all:  # A teardown runs its Job again after every kill.
+                selection.append("-patience=10m")
             return subprocess.call([directory / "tests", "-test.v", f"-test.parallel={options.parallel}", f"-operator={directory / NAME}", *selection],
                                    cwd=OPERATOR, env={**os.environ, "PLANE_KUBECONFIG": str(plane.state / "kubeconfig")})
         finally:
