@@ -34,6 +34,8 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
     };
     std::erase_if(input.objects, is_kept);
     keep_owned(input.objects, pass.live);
+    // The teardown applies a ServiceAccount again. Without its owner, a repeated teardown would treat it as the account of a user.
+    static_cast<void>(set_owners(input.objects, pass.live));
     std::erase_if(input.metadata, [&](const ClusterMetadata& one) {
       return std::ranges::none_of(input.objects, [&](const ComparedObject& object) {
         return resource_title(object.node->origin->root) == "PravegaCluster/" + one.cluster;
