@@ -110,6 +110,7 @@ tier_test(extended toolchains NEEDS micromamba python COMMAND tests/api/toolchai
 tier_test(extended debian-packages NEEDS root extended COMMAND sh -c
   "\"$@\" tests/api/packages/run.py && \"$@\" tests/api/packages/image.py build/packages/*.deb" sh ${python})
 tier_test(extended benchmarks ALONE COMMAND ${python} bench/run)
+tier_test(extended go-benchmarks ALONE NEEDS go library COMMAND tests/api/go-module/run.sh ${tool} --bench)
 preset_test(extended tsan 300 -L "capi|golden|large|unit")
 preset_test(extended coverage 300)
 # Branches that only exceptions take are excluded.

@@ -3,7 +3,7 @@
 #
 # Runs the tests of bindings/go against the package in go/, with the committed WebAssembly module and with the native library. Then
 # builds a program that gets the package from a git URL, without a C compiler, and compares its output with that of COMMAND.
-# The module must reach 0.4 of the native library's speed. --bench also measures the delay and the cost of cancellation.
+# --bench also measures the delay and the cost of cancellation, and fails unless the module reaches 0.4 of the native library's speed.
 set -euo pipefail
 
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../../.." && pwd)
@@ -52,6 +52,9 @@ PATH='' ./by-module "$root/examples/quickstart.yaml" | cmp - expected
 echo "a program without cgo: 0 differences"
 
 go build -tags pravegagen_native -o native .
+./native "$root/examples/quickstart.yaml" | cmp - expected
+(($# > 1)) || exit 0
+
 stack=$root/tests/parity/cases/stack-zk-bk-pravega/input.yaml
 # By turns, as the machine's speed changes within seconds: until most pairs say that it is fast enough.
 for ((pair = 1, fast = 0; pair <= 41; pair++)); do
@@ -61,4 +64,5 @@ for ((pair = 1, fast = 0; pair <= 41; pair++)); do
   fast=$((fast + (native * 10 >= took * 4)))
   if ((pair >= 5 && fast * 2 > pair)); then exit; fi
 done
+echo "The module does not reach 0.4 of the native library's speed." >&2
 exit 1
