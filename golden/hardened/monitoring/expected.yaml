@@ -1841,9 +1841,9 @@ spec:
         severity: critical
     - alert: LongTermStorageFails
       annotations:
-        description: "{{ $labels.pod }} has been logging errors from long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on the bookies, so writes will be throttled and will eventually stop."
+        description: "{{ $labels.pod }} has been failing to write to long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on the bookies, so writes will be throttled and will eventually stop."
         summary: Pravega pv cannot write to long-term storage
-      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}[5m])) > 0
+      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}[5m]) > 0 or max_over_time(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter",exception="StorageFullException"}[6h]) and on (pod, instance) (pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"} unless on (exported_container) increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"}[5m]) > 0)) > 0
       for: 15m
       labels:
         namespace: streams

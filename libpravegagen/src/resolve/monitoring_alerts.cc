@@ -177,9 +177,16 @@ constexpr AlertRow kSegmentStore[] = {
      "Clients cannot read or write the container's segments, because its BookKeeper log is disabled. Either an administrator disabled the "
      "log, or Pravega could not read it. Check the logs of {{ $labels.pod }} for the cause, and run `bk list` in pravega-admin to find the "
      "container."},
-    {"LongTermStorageFails", "max by (pod) (changes(pravega_logged_errors_count{[[series]],class=\"StorageWriter\"}[5m])) > 0", "15m",
-     kCritical, "Pravega [[cluster]] cannot write to long-term storage",
-     "{{ $labels.pod }} has been logging errors from long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on "
+    // With a full volume, the storage writer logs a few errors and then hangs, and Pravega later drops their counter. The label "instance"
+    // keeps those errors from counting against the pod's replacement.
+    {"LongTermStorageFails",
+     "max by (pod) (changes(pravega_logged_errors_count{[[series]],class=\"StorageWriter\"}[5m]) > 0 or "
+     "max_over_time(pravega_logged_errors_count{[[series]],class=\"StorageWriter\",exception=\"StorageFullException\"}[6h]) "
+     "and on (pod, instance) (pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{[[series]]} "
+     "unless on (exported_container) "
+     "increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{[[series]]}[5m]) > 0)) > 0",
+     "15m", kCritical, "Pravega [[cluster]] cannot write to long-term storage",
+     "{{ $labels.pod }} has been failing to write to long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on "
      "the bookies, so writes will be throttled and will eventually stop."},
     // Batching is no throttling: it tells how long the last write took, also when nothing is written.
     {"SegmentStoreThrottled",

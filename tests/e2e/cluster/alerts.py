@@ -51,11 +51,14 @@ SCENARIOS = {
         Fault("long-term storage grows", partial(faults.filled, percent=60, claims=faults.LONG_TERM_STORAGE), "LongTermStorageFullSoon"),
         Fault("long-term storage is full", faults.full_storage,
               "LongTermStorageFilling LongTermStorageFull LongTermStorageFails SegmentStoreThrottled SegmentStoreCacheNearlyFull",
-              "SegmentContainersMissing", masked=True),
+              "SegmentContainersMissing")),
+    "disks": (
         Fault("ZooKeeper's disks are slow", faults.slow_disks, "ZookeeperSlowDisk ZookeeperRequestsQueue"),
+        # The remaining bookies are too few for a new ledger, so a segment container fails at its next write.
         Fault("two bookies have full disks",
               partial(faults.filled, percent=95, claims="ledger-bk-bookie-0 ledger-1-bk-bookie-0 ledger-bk-bookie-1 ledger-1-bk-bookie-1"),
-              "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable")),
+              "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable",
+              "SegmentContainersMissing SegmentStoreMissing SegmentStoreDrainBlocked SegmentStoreNone")),
     "outage": (
         Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
         Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections"),

@@ -152,7 +152,7 @@ class Stack:
         except Failed:
             return ""
 
-    def start_client(self, *steps: str, limit: int = 400) -> str:
+    def start_client(self, *steps: str, limit: int = 400, cpu: str = "0") -> str:
         """A pod with the test client, on the first node, which no test stops."""
         self._clients += 1
         name = f"client-{self._clients}"
@@ -161,7 +161,7 @@ class Stack:
         if self.trusts:
             variables["CLIENT_TRUST"] = "/trust/ca.crt"
         container = {"name": "client", "image": "test/client:1", "command": ["bash", "-c", script, "client", str(limit), *steps],
-                     "env": [{"name": key, "value": value} for key, value in variables.items()],
+                     "env": [{"name": key, "value": value} for key, value in variables.items()], "resources": {"requests": {"cpu": cpu}},
                      "volumeMounts": [{"name": "trust", "mountPath": "/trust"}]}
         volume = {"name": "trust", "secret": {"secretName": self.trusts or "none", "optional": True}}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "test-client"}},

@@ -87,7 +87,8 @@ def filled(stack: Monitored, percent: int, claims: str) -> Iterator[None]:
 def full_storage(stack: Monitored) -> Iterator[None]:
     """A client writes 6 MB per second, and long-term storage has no space for the data."""
     with filled(stack, 99, LONG_TERM_STORAGE):
-        writer = stack.start_client("write:0:4000:60:100000")
+        # The segment stores use all available CPU time when the volume is full, and would starve a client without a request.
+        writer = stack.start_client("write:0:4000:60:100000", cpu="300m")
         yield
         kill_pods(stack, writer)
     # A segment store with a full cache does not recover without a restart.

@@ -257,6 +257,18 @@ cases:
     change: {'pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-0",class="StorageWriter",exception="StorageFullException"}': _x60 1+1x100}
     at: 80m
     fires: {LongTermStorageFails: [{labels: {pod: pv-pravega-segment-store-0}}]}
+  - name: the storage writer hangs on a full volume, and its error counter is dropped
+    change:
+      pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-2",class="StorageWriter",exception="StorageFullException"}: _x60 2x6 stale
+      pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
+    at: 85m
+    fires: {LongTermStorageFails: [{labels: {pod: pv-pravega-segment-store-2}}], SegmentContainersMissing: [{values: {$value: 3}}]}
+  - name: the volume was full, and the container now writes on another segment store
+    change:
+      pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-2",class="StorageWriter",exception="StorageFullException"}: _x60 2x100
+      pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
+      pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-1",exported_container="3"}: _x61 0+30x100
+    at: 85m
   - name: errors were logged during a restart, and their counters remain
     change:
       pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-0",class="StorageWriter",exception="StorageMetadataException"}: _x60 1 2x100
