@@ -17,10 +17,16 @@ import faults
 import health
 from cluster import Cluster, Failed, timed, wait_until
 from health import Monitored, render
+from moves import BK
+from prometheus import SPEEDUP
 
 DWELL = 15  # seconds; each fault lasts at least this long before the next starts, so that unexpected alerts become pending
 HOLD = 60  # seconds; the last fault lasts at least this long, so that unexpected alerts with `for: 15m` fire
 PATIENCE = 240  # seconds; the longest `for` duration is 180 seconds here
+# Auto-recovery waits up to five minutes before it retries a ledger. That time must shrink with the rules.
+# The image ignores this setting in `options`, so it is passed as a system property.
+SETTINGS = {**health.SETTINGS, f"{BK}.jvmOptions.extraOpts": [
+    "-Dorg.apache.bookkeeper.conf.readsystemproperties=true", f"-DlockReleaseOfFailedLedgerGracePeriod={300_000 // SPEEDUP}"]}
 # These alerts look back so far that they outlast their scenarios.
 SLOW_TO_RESOLVE = {"LongTermStorageFullSoon", "ZookeeperElections"}
 
@@ -159,7 +165,7 @@ def alerts(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     names = os.environ.get("SCENARIOS", "").split() or list(SCENARIOS)
     if unknown := set(names) - set(SCENARIOS):
         raise Failed(f"unknown scenarios: {' '.join(sorted(unknown))}; choose from {' '.join(SCENARIOS)}")
-    stack = Monitored(cluster, render(pravegagen, health.SETTINGS))
+    stack = Monitored(cluster, render(pravegagen, SETTINGS))
     check_coverage(stack, *SCENARIOS.values())
     stack.install()
     run_scenarios(stack, names)
