@@ -19,6 +19,11 @@ import org.apache.zookeeper.ZooKeeper;
  */
 public class Fault {
     public static void main(String[] args) throws Exception {
+        // The clients' threads would keep the JVM alive after a failure, and the kubelet would never retry it.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
         if (args[0].equals("flood")) {
             flood(args[1], Integer.parseInt(args[2]));
         } else {
