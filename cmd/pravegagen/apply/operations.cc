@@ -200,6 +200,8 @@ void restart_workload(const Target& workload) {
     const Target pod = workload.pod(i);
     const Value found = pod.find();
     const bool is_old = !found.is_null() && std::ranges::count(pvg::split(old_pods, ' '), at(found, "metadata").text_at("uid")) > 0;
+    // A deletion bypasses the PodDisruptionBudget, and another pod can have failed since the restart began.
+    for (std::int64_t j = 0; j < replicas && is_old && is_pod_ready(found); ++j) wait_until_pod_is_ready(workload.pod(j));
     if (is_old) delete_live_object(pod, found, "background");
     wait_until_pod_is_ready(pod);
     workload.session.sleep(std::chrono::seconds(integer_at(live, {"spec", "minReadySeconds"})));

@@ -3,6 +3,7 @@
 It appends each command to the file `calls`. These files in the working directory change its behavior:
 
   unready    Workloads never become ready.
+  lost-pod   The pod that the file names is missing as soon as any object has been deleted.
   fail-jobs  Jobs fail.
   reject     The API server rejects every write.
   offline    The connection is lost at the next write, for the number of calls that the file contains.
@@ -52,6 +53,8 @@ def pods_of(objects: dict[str, Any]) -> dict[str, Any]:
     names = [f"{obj['metadata']['name']}-{i}" for obj in objects.values() if obj["kind"] == "StatefulSet" for i in range(obj["spec"]["replicas"])]
     status = {"conditions": [{"type": "Ready", "status": "True"}]}
     deleted = read("deleted").split() if os.path.exists("deleted") else []
+    if deleted and os.path.exists("lost-pod"):
+        names.remove(read("lost-pod"))
     uids = {name: f"{name}-{deleted.count(f'Pod/{name}')}" for name in names}
     return {f"Pod/{name}": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "uid": uids[name]}, "status": status} for name in names}
 

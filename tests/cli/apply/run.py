@@ -221,6 +221,18 @@ class ApplyTest(unittest.TestCase):
         self.run_with_kills("teardown", "--apply", "--delete-data", "--yes")
         self.assertEqual(self.objects(), {})
 
+    def test_restart_waits_when_another_pod_fails(self) -> None:
+        no_pause = "--overlay=no-pause.jsonnet"
+        self.put("no-pause.jsonnet", OVERLAY)
+        self.expect(0, "apply", no_pause)
+        self.put("deleted")
+        self.put("lost-pod", "zk-0")
+        self.assertIn("Pod/zk-0 is not ready", self.expect(1, "apply", "--yes", "--restart=zookeeper", "--timeout=3s", no_pause)[1])
+        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2"])
+        (self.folder / "lost-pod").unlink()
+        self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
+        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
+
     def test_survives_a_short_loss_of_the_connection(self) -> None:
         self.put("offline", "3")
         self.assertIn("Reconnected to the API server", self.expect(0, "apply")[1])
