@@ -116,8 +116,8 @@ std::string connections(const Topology& topology) {
   return tagged("table", table_head(kColumns) + tagged("tbody", rows)) + "\n";
 }
 
-std::string title(const std::vector<survival::NamedStack>& stacks) {
-  const std::string what = "Pravega deployment";
+std::string title(const Topology& topology, const std::vector<survival::NamedStack>& stacks) {
+  const std::string what = title_of(topology);
   return stacks.size() == 1 ? what + " " + escaped(name_of(stacks.front())) : what;
 }
 
@@ -140,8 +140,8 @@ std::string html_of(const Topology& topology, const std::vector<survival::NamedS
       "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
       "script-src "
       "'unsafe-inline'; img-src data:\">\n<link rel=\"icon\" href=\"data:,\">\n<title>" +
-      opening.title + title(stacks) + "</title>\n" + tagged("style", std::string(kPageStyle).append(opening.style)) +
-      "\n</head>\n<body>\n<main>\n" + opening.markup + tagged(opening.markup.empty() ? "h1" : "h2", title(stacks)) + "\n<p>" +
+      opening.title + title(topology, stacks) + "</title>\n" + tagged("style", std::string(kPageStyle).append(opening.style)) +
+      "\n</head>\n<body>\n<main>\n" + opening.markup + tagged(opening.markup.empty() ? "h1" : "h2", title(topology, stacks)) + "\n<p>" +
       counts(topology) +
       " Components with a dashed border are not defined by the input. <span class=\"hover\">Hover over a component, or select it with the "
       "Tab key, to highlight its connections.</span></p>\n" +

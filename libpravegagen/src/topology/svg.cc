@@ -64,8 +64,8 @@ std::string card_text(const Part& part, const Card& card, std::size_t index) {
 std::string diagram_svg(const Topology& topology, const Layout& layout) {
   const std::string size = number(layout.width) + " " + number(layout.height);
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"topology\" viewBox=\"0 0 " + size + "\" width=\"" +
-                    number(layout.width) + "\" height=\"" + number(layout.height) + "\">\n<title>Pravega deployment</title>\n<style>" +
-                    std::string(kStyle) +
+                    number(layout.width) + "\" height=\"" + number(layout.height) + "\">\n<title>" + title_of(topology) +
+                    "</title>\n<style>" + std::string(kStyle) +
                     "</style>\n<defs><marker id=\"arrow\" viewBox=\"0 0 8 8\" refX=\"8\" refY=\"4\" markerWidth=\"7\" "
                     "markerHeight=\"7\" "
                     "orient=\"auto\"><path d=\"M0 0 8 4 0 8z\"/></marker></defs>\n";

@@ -244,6 +244,14 @@ std::string_view role_name(Role role) {
 
 Topology topology_of(const Run& run) { return TopologyMaker(run).make(); }
 
+std::string title_of(const Topology& topology) {
+  const auto has = [&](Role role) {
+    return std::ranges::any_of(topology.parts, [&](const Part& part) { return part.role == role && !part.workload.empty(); });
+  };
+  if (has(Role::controller)) return "Pravega deployment";
+  return has(Role::bookie) ? "BookKeeper cluster" : "ZooKeeper ensemble";
+}
+
 Value value_of(const Topology& topology) {
   Value::List parts;
   for (const Part& part : topology.parts) {

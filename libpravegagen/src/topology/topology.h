@@ -74,6 +74,9 @@ struct Run {
 
 [[nodiscard]] std::string_view role_name(Role role);  // "segmentStore"
 
+// Names the kind of deployment after its top component, for example "ZooKeeper ensemble".
+[[nodiscard]] std::string title_of(const Topology& topology);
+
 [[nodiscard]] Topology topology_of(const Run& run);
 
 [[nodiscard]] Value value_of(const Topology& topology);
