@@ -1487,9 +1487,9 @@ spec:
         severity: warning
     - alert: ZookeeperRequestsQueue
       annotations:
-        description: "{{ $value }} requests are queued, more than half of this member's share of globalOutstandingLimit (1000 / 2). At that limit the member stops reading client requests. The usual cause is a slow disk: check the fsynctime metric."
+        description: "Up to {{ $value }} requests are queued, more than half of this member's share of globalOutstandingLimit (1000 / 2). At that limit the member stops reading client requests. The usual cause is a slow disk: check the fsynctime metric."
         summary: Requests are queuing on {{ $labels.pod }}
-      expr: max by (pod) (outstanding_requests{namespace="streams",pod=~"zk-[0-9]+"}) > 1000 / 2 / 2
+      expr: max by (pod) (max_over_time(outstanding_requests{namespace="streams",pod=~"zk-[0-9]+"}[2m])) > 1000 / 2 / 2
       for: 5m
       labels:
         namespace: streams

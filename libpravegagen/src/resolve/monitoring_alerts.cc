@@ -73,9 +73,10 @@ constexpr AlertRow kZookeeper[] = {
     {"ZookeeperFollowersBehind", "max(synced_followers{[[series]]}) < [[followers]]", "10m", kWarning,
      "Some members of ZooKeeper [[cluster]] are not in sync with the leader",
      "The leader has {{ $value }} synced followers. An ensemble of [[replicas]] members should have [[followers]]."},
-    {"ZookeeperRequestsQueue", "max by (pod) (outstanding_requests{[[series]]}) > [[outstanding_limit]] / 2", "5m", kWarning,
-     "Requests are queuing on {{ $labels.pod }}",
-     "{{ $value }} requests are queued, more than half of this member's share of globalOutstandingLimit ([[outstanding_limit]]). At that "
+    {"ZookeeperRequestsQueue", "max by (pod) (max_over_time(outstanding_requests{[[series]]}[2m])) > [[outstanding_limit]] / 2", "5m",
+     kWarning, "Requests are queuing on {{ $labels.pod }}",
+     "Up to {{ $value }} requests are queued, more than half of this member's share of globalOutstandingLimit ([[outstanding_limit]]). At "
+     "that "
      "limit the member stops reading client requests. The usual cause is a slow disk: check the fsynctime metric."},
     {"ZookeeperHeapNearlyFull",
      "max by (pod) (min_over_time(jvm_memory_bytes_used{[[series]],area=\"heap\"}[15m])) > [[heap_warning_bytes]]", "", kWarning,

@@ -115,6 +115,13 @@ cases:
     change: {'outstanding_requests{namespace="streams",pod="zk-0"}': 0x60 300x100}
     at: 70m
     fires: {ZookeeperRequestsQueue: [{labels: {pod: zk-0}, values: {$value: 300}}]}
+  - name: ZooKeeper's queue is briefly empty while requests queue
+    change: {'outstanding_requests{namespace="streams",pod="zk-0"}': 0x60 300x2 0 300x2 0 300x100}
+    at: 70m
+    fires: {ZookeeperRequestsQueue: [{labels: {pod: zk-0}, values: {$value: 300}}]}
+  - name: ZooKeeper has a short burst of requests
+    change: {'outstanding_requests{namespace="streams",pod="zk-0"}': 0x60 300x1 0x100}
+    at: 66m
   - name: the Job that writes ZooKeeper's size failed, and an earlier one is still there
     change:
       kube_job_status_completion_time{namespace="streams",job_name="zk-size-3-4567abcd"}: 10x180
