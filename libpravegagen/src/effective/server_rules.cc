@@ -147,7 +147,7 @@ constexpr OptionRule<BookkeeperClusterSpec> kBookieOptionRules[] = {
     {rules::bookie_racks, false, "enforceMinNumRacksPerWriteQuorum ensemblePlacementPolicy"},
     {rules::decided_options, true, "tlsProviderFactoryClass tlsClientAuthentication"},
     {rules::early_recovery, false, "lostBookieRecoveryDelay"},
-    {rules::missing_provider, true, "statsProviderClass"},
+    {rules::missing_provider, false, "statsProviderClass"},
     {rules::probed_bookie_options, true, "httpServerEnabled httpServerPort"},
 };
 constexpr OptionRule<ZookeeperClusterSpec> kZookeeperOptionRules[] = {{rules::decided_lines, true, "ssl ortUnification serverCnxnFactory"}};

@@ -173,6 +173,11 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
   if (const auto* service = std::get_if<kube::Service>(&node.object)) audit_service(*service, findings);
   if (const auto* map = std::get_if<kube::ConfigMap>(&node.object)) audit_data(map->data, findings);
   if (const auto* secret = std::get_if<kube::Secret>(&node.object)) audit_data(secret->string_data, findings);
+  if (const auto* claim = std::get_if<kube::PersistentVolumeClaim>(&node.object)) {
+    detail::audit_claim(claim->spec, Code::missing_field, findings);
+    // The only generated claim is the long-term storage volume, which the segment stores mount.
+    if (node.overlaid.is_null()) detail::audit_mounted_claim(claim->spec, findings);
+  }
   if (const auto* set = std::get_if<kube::StatefulSet>(&node.object)) {
     audit_template(set->pod, meta, set->selector, set->claim_templates, findings);
     for (const kube::ClaimTemplate& claim : set->claim_templates) audit_annotations(claim.metadata.annotations, findings);

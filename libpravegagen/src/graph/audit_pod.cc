@@ -266,13 +266,25 @@ void audit_replaced_volumes(const std::vector<OrUser<kube::Volume>>& volumes, co
   }
 }
 
+bool mounts(const OrUser<kube::Container>& container, std::string_view volume) {
+  if (const auto* generated = std::get_if<kube::Container>(&container))
+    return std::ranges::any_of(generated->volume_mounts, [&](const auto& mount) { return named(mount).name == volume; });
+  return std::ranges::any_of(items(at(std::get<Value>(container), "volumeMounts")),
+                             [&](const Value& mount) { return mount.text_at("name") == volume; });
+}
+
 void audit_values(const kube::PodSpec& pod, const std::vector<kube::ClaimTemplate>& claims, Findings& findings) {
   constexpr std::int64_t kDefaultGrace = 30;
   const std::int64_t grace = pod.termination_grace_period_seconds.value_or(kDefaultGrace);
   for (const auto& container : pod.init_containers) audit_container_values(container, true, grace, findings);
   for (const auto& container : pod.containers) audit_container_values(container, false, grace, findings);
   for (const auto& volume : pod.volumes) audit_volume_values(volume, findings);
-  for (const kube::ClaimTemplate& claim : claims) audit_claim(claim.spec, Code::missing_field, findings);
+  for (const kube::ClaimTemplate& claim : claims) {
+    audit_claim(claim.spec, Code::missing_field, findings);
+    // An overlay can add a claim that a container uses through volumeDevices.
+    if (std::ranges::any_of(pod.containers, [&](const auto& container) { return mounts(container, claim.metadata.name); }))
+      audit_mounted_claim(claim.spec, findings);
+  }
   audit_scheduling(pod, findings);
   audit_security(pod, findings);
 }

@@ -70,6 +70,8 @@ void audit_security(const kube::PodSpec& pod, Findings& findings);
 void audit_container_values(const kube::OrUser<kube::Container>& container, bool is_init, std::int64_t grace, Findings& findings);
 void audit_volume_values(const kube::OrUser<kube::Volume>& volume, Findings& findings);
 void audit_claim(const Value& spec, Code missing, Findings& findings);  // `missing`: the code of what it has not
+// Reports a claim that requests a raw block device. The caller knows that a container mounts the claim as a directory.
+void audit_mounted_claim(const Value& spec, Findings& findings);
 // Of a merged spec, what a StatefulSet and a Deployment do not take although a pod has it.
 void audit_lasting_pod(const Value& spec, Findings& findings);
 

@@ -120,6 +120,12 @@ void audit_volume_values(const kube::OrUser<kube::Volume>& volume, Findings& fin
   }
 }
 
+void audit_mounted_claim(const Value& spec, Findings& findings) {
+  if (spec.text_at("volumeMode") != "Block") return;
+  findings.harm(Code::refused_value, findings.path_to(spec, "volumeMode"),
+                "a raw block volume cannot be mounted as a directory, so the pods would not start", "set `volumeMode: Filesystem`");
+}
+
 void audit_claim(const Value& spec, Code missing, Findings& findings) {
   if (!spec.is_map() || is_ours(spec)) return;
   if (items(at(spec, "accessModes")).empty()) {
@@ -132,7 +138,7 @@ void audit_claim(const Value& spec, Code missing, Findings& findings) {
     findings.error(missing, findings.path_to(spec), "a PersistentVolumeClaim requires a storage size",
                    "add `resources: {requests: {storage: 20Gi}}`");
   } else if (size && *size <= Quantity()) {
-    findings.refused(*written, {}, "the size of a PersistentVolumeClaim must be greater than 0");
+    findings.refused(*written, {}, "the size of a PersistentVolumeClaim must be greater than 0", "set `storage: 1Gi` or more");
   } else if (size && size->value() < kMebi) {
     const std::string bytes = std::to_string(size->value());
     findings.warning(Code::small_volume, findings.path_to(*written), "a volume of " + bytes + " bytes is too small for a file system",

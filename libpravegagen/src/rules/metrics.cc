@@ -65,15 +65,22 @@ void bookie_metrics(const BookkeeperResource& resource, DecodeContext& context) 
 }
 
 // Apache's image contains BookKeeper's "server" distribution, whose only metrics providers are Prometheus and OpenTelemetry.
+// Pravega's image contains BookKeeper 4.14 or older, which has Prometheus and Codahale.
 void missing_provider(const BookkeeperResource& resource, DecodeContext& context) {
-  if (!is_apache_bookkeeper(resource.spec)) return;
   constexpr std::string_view kOption = "statsProviderClass";
+  constexpr std::string_view kPrometheus = "org.apache.bookkeeper.stats.prometheus.PrometheusMetricsProvider";
   constexpr const char* kMessage =
       "the apache/bookkeeper image does not contain the Codahale metrics provider, which Graphite needs, so the bookies would not start";
   const std::optional<std::string_view> name = option(value_or_empty(resource.spec.options), kOption);
+  const bool is_apache = is_apache_bookkeeper(resource.spec);
+  if (!is_apache && name && name->find(".stats.otel.") != std::string_view::npos) {
+    harm(context, Code::unsupported_version, bookkeeper_options_path() / kOption,
+         "only the apache/bookkeeper image contains the OpenTelemetry metrics provider, so these bookies would not start",
+         set_hint(kOption, kPrometheus));
+  }
+  if (!is_apache || context.mode() != Mode::hardened) return;
   if (name && name->find(".stats.codahale.") != std::string_view::npos) {
-    context.error(Code::unsupported_version, bookkeeper_options_path() / kOption, kMessage,
-                  set_hint(kOption, "org.apache.bookkeeper.stats.prometheus.PrometheusMetricsProvider"));
+    context.error(Code::unsupported_version, bookkeeper_options_path() / kOption, kMessage, set_hint(kOption, kPrometheus));
   } else if (!name && value_or_empty(resource.spec.metrics).provider == "graphite") {
     context.error(Code::unsupported_version, field_path<&BookkeeperClusterSpec::metrics, &MetricsSpec::provider>(), kMessage,
                   "set `provider: prometheus`, or use the pravega/bookkeeper image");

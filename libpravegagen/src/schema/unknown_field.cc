@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "schema/kubernetes_types.h"
@@ -40,19 +41,42 @@ std::string elsewhere(std::string_view name, const Scope& scope) {
   return {};
 }
 
-// The paths at which the pod template overrides in a table, or in a table one level below it, accept a member of a pod's spec.
+// The paths at which the pod template overrides in a table, or in a table one level below it, accept a member of a pod template.
 void add_template_paths(const Table& table, const FieldPath& path, std::string_view member, int depth, std::vector<std::string>& paths) {
   for (const Field& row : table.fields) {
-    if (row.facts.kubernetes == "partial PodTemplateSpec") paths.push_back((path / row.name / "spec" / member).text());
+    if (row.facts.kubernetes == "partial PodTemplateSpec") paths.push_back(concat({(path / row.name).text(), ".", member}));
     if (row.type == FieldType::object && depth > 0) add_template_paths(row.table(), path / row.name, member, depth - 1, paths);
   }
 }
 
+// Helm charts commonly use these names for parts of a pod template.
+constexpr std::pair<std::string_view, std::string_view> kChartNames[] = {
+    {"containerSecurityContext", "spec.containers[].securityContext"},
+    {"extraContainers", "spec.containers"},
+    {"extraEnv", "spec.containers[].env"},
+    {"extraEnvVars", "spec.containers[].env"},
+    {"extraInitContainers", "spec.initContainers"},
+    {"extraVolumeMounts", "spec.containers[].volumeMounts"},
+    {"extraVolumes", "spec.volumes"},
+    {"podAnnotations", "metadata.annotations"},
+    {"podLabels", "metadata.labels"},
+    {"podSecurityContext", "spec.securityContext"},
+    {"sidecarContainers", "spec.containers"},
+    {"sidecars", "spec.containers"},
+};
+
+// Returns the path of a field within a pod template, or an empty string if the name does not belong there.
+std::string template_member(std::string_view name) {
+  for (const auto& [chart_name, member] : kChartNames) {
+    if (name == chart_name) return std::string(member);
+  }
+  if (name == "env" || name == "envFrom" || name == "lifecycle" || name == "volumeMounts") return concat({"spec.containers[].", name});
+  return find_field(*find_kubernetes_type("PodSpec"), name) != nullptr ? concat({"spec.", name}) : std::string();
+}
+
 std::string pod_template_hint(std::string_view name, const Scope& scope) {
-  const std::string_view member = name == "sidecars" || name == "extraContainers" ? "containers"
-                                  : name == "extraVolumes"                        ? "volumes"
-                                                                                  : name;
-  if (find_field(*find_kubernetes_type("PodSpec"), member) == nullptr) return {};
+  const std::string member = template_member(name);
+  if (member.empty()) return {};
   std::vector<std::string> paths;
   add_template_paths(scope.table, scope.path.own(), member, 1, paths);
   // ZooKeeper's `pod` is beside its template.
