@@ -765,6 +765,11 @@
     // Availability zones of the nodes, as values of the label `topology.kubernetes.io/zone`.
     withZones(value):: { spec+: { zones: value } },
     withZonesMixin(value):: { spec+: { zones+: value } },
+    // `minDomains` of the required zone spread of the bookies and ZooKeeper servers.
+    withMinDomains(value):: { spec+: { minDomains: value } },
+    // `ipFamilies` of all Services.
+    withIpFamilies(value):: { spec+: { ipFamilies: value } },
+    withIpFamiliesMixin(value):: { spec+: { ipFamilies+: value } },
     // Registry mirror, pull secrets and digests for the container images.
     withImages(value):: { spec+: { images: value } },
     withImagesMixin(value):: { spec+: { images+: value } },
@@ -782,7 +787,7 @@
     withFixedUsers(value):: { spec+: { fixedUsers: value } },
     // Gives every container a read-only root file system, and mounts an emptyDir at `/tmp` where needed.
     withReadOnlyRootFilesystem(value):: { spec+: { readOnlyRootFilesystem: value } },
-    // Labels and annotations for the pods of all Jobs: the ZooKeeper size Job, the Jobs that plans run, the stream check and the Helm test.
+    // Settings for the pods of Jobs: the ZooKeeper size Job, the Jobs that plans run, the stream check and the Helm test.
     withJobs(value):: { spec+: { jobs: value } },
     withJobsMixin(value):: { spec+: { jobs+: value } },
     // Labels added to the pods of all Jobs.
@@ -791,6 +796,9 @@
     // Annotations added to the pods of all Jobs.
     withJobsPodAnnotations(value):: { spec+: { jobs+: { podAnnotations: value } } },
     withJobsPodAnnotationsMixin(value):: { spec+: { jobs+: { podAnnotations+: value } } },
+    // Requests and limits of the ZooKeeper size Job, the metadata removal Job, the stream check and the Helm test.
+    withJobsResources(value):: { spec+: { jobs+: { resources: value } } },
+    withJobsResourcesMixin(value):: { spec+: { jobs+: { resources+: value } } },
     // Settings for the NetworkPolicies that restrict the traffic of each component.
     withNetworkPolicy(value):: { spec+: { networkPolicy: value } },
     withNetworkPolicyMixin(value):: { spec+: { networkPolicy+: value } },
@@ -888,7 +896,7 @@
     // Settings for `pravegagen lint`.
     withLint(value):: { spec+: { lint: value } },
     withLintMixin(value):: { spec+: { lint+: value } },
-    // Lint findings that you accept.
+    // Lint findings and warnings that you accept.
     withLintWaivers(value):: { spec+: { lint+: { waivers: value } } },
     withLintWaiversMixin(value):: { spec+: { lint+: { waivers+: value } } },
   },

@@ -84,7 +84,7 @@ tier_test(performance growth ALONE COMMAND ${python} bench/growth $<IF:${thoroug
 
 set(control_plane ${python} tests/e2e/control-plane/run.py --pravegagen ${tool} $<${thorough}:--thorough>)
 set(plane_needs go micromamba servers)
-tier_test(e2e real-nodes SECONDS 600 NEEDS root ${plane_needs} $<${thorough}:extended> LOCKS maven ${all_servers}
+tier_test(e2e real-nodes SECONDS 600 NEEDS root ${plane_needs} $<${thorough}:extended> $<${thorough}:node> LOCKS maven ${all_servers}
   COMMAND ${python} tests/e2e/cluster/run.py --pravegagen ${tool} $<${thorough}:--all>)
 tier_test(e2e plan-scripts SECONDS 140 NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --only plans)
 tier_test(e2e killed-scripts SECONDS 130 NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only killed)

@@ -60,6 +60,8 @@ export interface Options {
   zones?: string;
   /** Generate only this component. The only value is zookeeper, for a standalone ensemble without BookKeeper and Pravega. */
   only?: string;
+  /** Name of the PravegaCluster, or of a standalone ZookeeperCluster. The other resources use it as a prefix. */
+  name?: string;
 }
 
 export interface Adoption {
@@ -493,6 +495,7 @@ export interface Summary {
 export interface SegmentContainers {
   name: string;
   segmentContainers: number;
+  writeBytesPerSecond?: number;
 }
 
 export interface Status {

@@ -4,6 +4,7 @@ apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
   zones: [eu-1a, eu-1b, eu-1c]
+  minDomains: 3
   assert: {survives: {zones: 1, writes: true}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

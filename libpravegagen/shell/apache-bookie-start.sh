@@ -1,25 +1,6 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # The BK_ variables come from the ConfigMap.
-set -e
+# shellcheck disable=SC2154 # The ConfigMap and bookie-before-start.sh set the variables.
 bookkeeper=/opt/bookkeeper/bin/bookkeeper
-cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
-zookeeper() {
-    # shellcheck disable=SC2086 # BOOKIE_EXTRA_OPTS is a list of words.
-    java -cp '/opt/bookkeeper/lib/*' $BOOKIE_EXTRA_OPTS org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
-}
-# Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
-await_zookeeper() {
-    local server reply end=$((SECONDS + 60))
-    while ((SECONDS < end)); do
-        for server in ${ZK_URL//[,;]/ }; do
-            # shellcheck disable=SC2016 # The inner shell expands $0.
-            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
-            [[ $reply == *"not currently serving"* ]] || return 0
-        done
-        echo "Waiting for ZooKeeper at $ZK_URL"
-        sleep 2
-    done
-}
 # A bookie keeps the ID in its cookie. With empty volumes it gets a new ID, so that clients do not expect the previous data from it.
 IFS=, read -ra directories <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
 cookie=${directories[-1]}/current/VERSION
@@ -35,7 +16,7 @@ for name in ${!BK_@}; do
     [[ $option != [a-z]* ]] || echo "$option=${!name}"
 done >"$BOOKIE_CONF"
 # ZooKeeper may still be starting. The first bookie of a new cluster creates the shared metadata.
-until await_zookeeper && "$bookkeeper" shell whatisinstanceid; do
+until [[ $instance && $answer == *"$instance"* ]] || { await_zookeeper && "$bookkeeper" shell whatisinstanceid; }; do
     if [ -z "$id" ]; then
         path=
         for node in ${cluster//\// }; do

@@ -13,7 +13,7 @@ import tarfile
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASES = ("69744f7", "eb6d549")  # Oldest first.
+RELEASES = ("69744f7", "eb6d549", "06c057b4")  # Oldest first.
 
 
 def accepted_cases(directory):

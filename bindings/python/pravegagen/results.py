@@ -38,6 +38,7 @@ class Options(TypedDict, total=False):
     storage: Optional[str]  #: Type of long-term storage. One of claim (a PersistentVolumeClaim, the default), nfs, s3 (Amazon S3 or compatible), azure, gcp or hdfs.
     zones: Optional[str]  #: Availability zones to spread the pods across. List three or more, separated by commas. Not supported with the laptop size.
     only: Optional[str]  #: Generate only this component. The only value is zookeeper, for a standalone ensemble without BookKeeper and Pravega.
+    name: Optional[str]  #: Name of the PravegaCluster, or of a standalone ZookeeperCluster. The other resources use it as a prefix.
 
 
 class Adoption(Record):
@@ -422,6 +423,7 @@ class Summary(Record):
 class SegmentContainers(Record):
     name: str
     segmentContainers: int
+    writeBytesPerSecond: Optional[int]
 
 
 class Status(Record):

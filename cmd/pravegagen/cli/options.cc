@@ -192,7 +192,7 @@ std::string command_help(const Command& command) {
 std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view without) {
   if (!has_word(without, "config")) own.push_back(kConfigOption);
   for (const pvg::capi::Option& option : pvg::capi::all_options()) {
-    if (option.actions != "inputs" || !option.is_flag || has_word(without, option.name)) continue;
+    if (!has_word(option.actions, "inputs") || !option.is_flag || has_word(without, option.name)) continue;
     add_unless_present(own, library_option(option.name));
     if (option.name == "overlay") own.push_back(kJpathOption);
   }

@@ -49,7 +49,7 @@ Arguments with_answers(Arguments arguments) {
 int run_init(const Arguments& given) {
   const Arguments arguments = with_answers(given);
   nlohmann::json options = nlohmann::json::object();
-  for (const char* name : {"size", "storage", "zones", "only"}) {
+  for (const char* name : {"size", "storage", "zones", "only", "name", "namespace"}) {
     if (arguments.has(name)) options[name] = arguments.value(name);
   }
   const nlohmann::json request = {{"action", "init"}, {"options", options}};
@@ -72,7 +72,7 @@ Command init_command() {
           "If you run this command in a terminal without options, it prompts for each setting. Press Enter to accept the default.\n",
           {},
           "  pravegagen init > cluster.yaml\n"
-          "  pravegagen init --size=small --storage=s3 > cluster.yaml\n"
+          "  pravegagen init --size=small --storage=s3 -n streams > cluster.yaml\n"
           "  pravegagen init --size=production --zones=eu-1a,eu-1b,eu-1c > cluster.yaml\n"
           "  pravegagen init --only=zookeeper --size=small > zookeeper.yaml\n",
           run_init};

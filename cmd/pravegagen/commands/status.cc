@@ -182,8 +182,10 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
       if (first.ok()) read_data_health(first.output(), read);
       const pravegagen::Result now = watch.status();
-      const int code = print_colored(now, arguments);
-      return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
+      if (now.finding_count() == 0 || left <= Clock::duration::zero()) {
+        const int code = print_colored(now, arguments);
+        return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
+      }
     }
     poll(nullptr, 0, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(std::min<Clock::duration>(left, kPause)).count()));
   }
@@ -239,8 +241,9 @@ Command status_command() {
       "The report shows the desired, current, ready and up-to-date pod counts. It also lists crashing containers, image pull "
       "failures, unbound volumes, unschedulable pods, load balancers without an address, and failed Jobs. If a bookie or a "
       "ZooKeeper member has lost its volume, the report shows the command that repairs it.\n\n"
-      "Without --live, the report also shows read-only bookies and under-replicated ledgers. This uses 'kubectl exec' in one bookie, and "
-      "does not affect the exit code.\n\n"
+      "Without --live, the report also shows read-only bookies, under-replicated ledgers, full volumes and segment containers that do not "
+      "start. It uses 'kubectl exec' and 'kubectl logs' for this. A cluster is not ready while too few bookies are writable or a segment "
+      "container is not running.\n\n"
       "To check only some clusters, pass their names or the files with their custom resources. If you pass files, the report also lists "
       "the StatefulSets and Deployments that are missing from the cluster. Write a directory as ./DIR, because an argument without a dot "
       "or a slash is treated as a cluster name. Cluster names cannot be used with --live.\n\n"

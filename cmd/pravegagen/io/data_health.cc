@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "io/kubectl.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -20,6 +22,10 @@ constexpr const char* kQueryBookie = R"(for path in 'bookie/list_bookies?type=ro
   sed '1,/^\r$/d' <&3 | tr -d '\n'
   echo
 done)";
+
+// Prints only these settings, because the other JVM options can contain passwords.
+constexpr const char* kQuerySegmentStore = R"(echo "WAIT_FOR=$WAIT_FOR"
+printf '%s\n' $JAVA_TOOL_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
 
 // Returns the first line of kubectl's error message, or an empty string on success.
 std::string query(std::vector<std::string> words, const std::string& namespace_, std::string& output) {
@@ -76,6 +82,75 @@ nlohmann::json bookie_health(const nlohmann::json& cluster) {
   return health;
 }
 
+// Collects a document of the kind ServerHealth for each pod that can explain a problem. status/server_report.h reads them.
+class ServerReports {
+ public:
+  explicit ServerReports(const nlohmann::json& cluster)
+      : members_(cluster.at("status").at("members")), namespace_(cluster.at("namespace")) {}
+
+  void add_crash_logs(const std::string& container) {
+    for (const std::string pod : members_.at("unready")) {
+      if (reports_.size() >= kMostPods) return;
+      read(pod, "log", {"logs", pod, "-c", container, "--previous", "--tail=500"});
+    }
+  }
+
+  // The ID of a bookie starts with the name of its pod.
+  void add_read_only_bookies(const nlohmann::json& ids) {
+    for (const std::string pod : members_.at("ready")) {
+      const auto is_its_id = [&](const std::string& id) { return id.starts_with(pod + "-") || id.starts_with(pod + "."); };
+      if (reports_.size() < kMostPods && std::any_of(ids.begin(), ids.end(), is_its_id)) add_disk_usage(pod, "bookie");
+    }
+  }
+
+  void add_segment_stores(const std::string& cluster, std::string_view readiness) {
+    const std::string container = "pravega-segmentstore";
+    for (const std::string pod : members_.at(readiness)) {
+      if (pod.starts_with(cluster + "-pravega-controller-")) continue;
+      if (reports_.empty()) {
+        add_disk_usage(pod, container);
+        read(pod, "settings", {"exec", pod, "-c", container, "--", "sh", "-c", kQuerySegmentStore});
+      }
+      // The segment store tries to start a missing container every 10 seconds, so this period contains three attempts.
+      std::string log;
+      const std::string error = query({"logs", pod, "-c", container, "--since=35s"}, namespace_, log);
+      if (readiness == "ready") report(pod)["error"] = error;
+      std::string lines;
+      for (const std::string_view line : pvg::split(log, '\n')) {
+        if (std::min(line.find("ZKSegmentContainerMonitor"), line.find("CacheFullException")) != std::string_view::npos)
+          lines.append(line).append("\n");
+      }
+      report(pod)["log"] = lines;
+    }
+  }
+
+  [[nodiscard]] const std::map<std::string, nlohmann::json>& by_pod() const { return reports_; }
+
+ private:
+  static constexpr std::size_t kMostPods = 20;
+
+  nlohmann::json& report(const std::string& pod) {
+    const nlohmann::json empty = {
+        {"apiVersion", "pravegagen.io/v1alpha1"}, {"kind", "ServerHealth"}, {"metadata", {{"name", pod}, {"namespace", namespace_}}}};
+    return reports_.emplace(pod, empty).first->second;
+  }
+
+  // A failure is ignored, because these answers only add detail to a finding.
+  void read(const std::string& pod, const char* key, std::vector<std::string> words) {
+    std::string output;
+    query(std::move(words), namespace_, output);
+    report(pod)[key] = output;
+  }
+
+  void add_disk_usage(const std::string& pod, const std::string& container) {
+    read(pod, "diskUsage", {"exec", pod, "-c", container, "--", "df", "-Pa"});
+  }
+
+  const nlohmann::json& members_;
+  std::string namespace_;
+  std::map<std::string, nlohmann::json> reports_;
+};
+
 }  // namespace
 
 void read_data_health(std::string_view status, const ReadStream& read) {
@@ -90,8 +165,21 @@ void read_data_health(std::string_view status, const ReadStream& read) {
     for (const nlohmann::json& finding : cluster.at("findings")) {
       if (finding.at("reason") == "Unbound") with_unbound_claims.insert(cluster.at("namespace").get<std::string>());
     }
-    if (cluster.at("kind") != "BookkeeperCluster") continue;
-    read_all("bookies", bookie_health(cluster).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    const auto read_json = [&](const nlohmann::json& document) {
+      read_all("servers", document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    };
+    ServerReports reports(cluster);
+    if (cluster.at("kind") == "BookkeeperCluster") {
+      const nlohmann::json health = bookie_health(cluster);
+      read_json(health);
+      reports.add_crash_logs("bookie");
+      reports.add_read_only_bookies(health.value("readOnlyBookies", nlohmann::json::array()));
+    } else if (cluster.at("kind") == "ZookeeperCluster") {
+      reports.add_crash_logs("zookeeper");
+    } else {
+      for (const std::string_view readiness : {"ready", "unready"}) reports.add_segment_stores(cluster.at("name"), readiness);
+    }
+    for (const auto& entry : reports.by_pod()) read_json(entry.second);
   }
   for (const std::string& namespace_ : with_unbound_claims) {
     std::string events;

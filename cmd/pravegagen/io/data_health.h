@@ -1,4 +1,5 @@
-// Gathers what `status` cannot learn from the workloads: the state of the bookies' data, and why a PVC is not bound.
+// Gathers what `status` cannot learn from the workloads: the state of the bookies' data, the servers' logs and disk usage, and why a PVC is
+// not bound.
 #pragma once
 
 #include <functional>

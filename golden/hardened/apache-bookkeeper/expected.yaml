@@ -52,7 +52,7 @@ data:
     fi
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
-        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $SERVER_JVMFLAGS"
+        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
         if [[ -f /data/conf/zoo.cfg ]]; then
             old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
@@ -240,14 +240,22 @@ metadata:
 apiVersion: v1
 data:
   BK_autoRecoveryDaemonEnabled: "true"
+  BK_compactionRateByEntries: "50000"
+  BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "900001"
   BK_httpServerClass: org.apache.bookkeeper.http.vertx.VertxHttpServer
   BK_httpServerEnabled: "true"
   BK_httpServerPort: "8080"
   BK_indexDirectories: /bk/index
+  BK_isForceGCAllowWhenNoSpace: "true"
   BK_journalDirectories: /bk/journal
+  BK_journalMaxBackups: "1"
+  BK_journalMaxSizeMB: "256"
   BK_ledgerDirectories: /bk/ledgers-0,/bk/ledgers-1
+  BK_logSizeLimit: "134217728"
   BK_lostBookieRecoveryDelay: "600"
+  BK_majorCompactionInterval: "1201"
+  BK_minorCompactionInterval: "901"
   BK_tlsCertFilesRefreshDurationSeconds: "300"
   BK_tlsKeyStore: /var/private/tls/bookie.keystore.jks
   BK_tlsKeyStorePasswordPath: /var/private/tls/bookie.keystore.passwd
@@ -257,7 +265,7 @@ data:
   BK_tlsTrustStorePasswordPath: /var/private/tls/bookie.truststore.passwd
   BK_tlsTrustStoreType: JKS
   BK_useHostNameAsBookieID: "true"
-  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs"
+  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
   ZK_URL: zk-client:2181
 kind: ConfigMap
@@ -703,7 +711,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
-        pravegagen.io/checksum: 0f1b270dd1f36617
+        pravegagen.io/checksum: de49a8d1eb1fa331
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -730,10 +738,15 @@ spec:
         - "-c"
         - |
           set -e
-          bookkeeper=/opt/bookkeeper/bin/bookkeeper
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
+          IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
+          IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
           zookeeper() {
-              java -cp '/opt/bookkeeper/lib/*' $BOOKIE_EXTRA_OPTS org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
+              local option options=(-XX:TieredStopAtLevel=1)
+              for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+                  [[ $option != -D* && $option != @* ]] || options+=("$option")
+              done
+              java -cp '/opt/bookkeeper/lib/*' "${options[@]}" org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
           }
           # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
           await_zookeeper() {
@@ -747,6 +760,41 @@ spec:
                   sleep 2
               done
           }
+          # BookKeeper requires each of these intervals to exceed the previous one, which another ConfigMap can have raised.
+          if [[ $BK_gcWaitTime =~ ^[1-9][0-9]*$ && $BK_minorCompactionInterval =~ ^(0|-?[1-9][0-9]*)$ ]]; then
+              longest=$((BK_gcWaitTime / 1000))
+              if ((BK_minorCompactionInterval == 15 && longest >= 15)); then BK_minorCompactionInterval=$((longest + 1)); fi
+              if ((BK_minorCompactionInterval > longest)); then longest=$BK_minorCompactionInterval; fi
+              if [[ $BK_majorCompactionInterval == 300 ]] && ((longest >= 300)); then BK_majorCompactionInterval=$((longest + 300)); fi
+          fi
+          # A bookie cannot start on a full journal volume. It never replays the journal files that precede its last checkpoint.
+          for i in "${!journals[@]}"; do
+              journal=${journals[i]}/current mark=lastMark.$i
+              ((${#journals[@]} > 1)) || mark=lastMark
+              # Each ledger directory stores the checkpoint as an 8-byte file ID and an 8-byte offset. The oldest one counts.
+              checkpoint=$(for directory in "${ledgers[@]}"; do od -An -tx1 "$directory/current/$mark" 2>/dev/null | tr -d ' '; done |
+                  grep -Ex '[0-9a-f]{32}' | LC_ALL=C sort | sed -n '1s/^0*\(.*\).\{16\}$/\1/p')
+              [[ $checkpoint && -f $journal/$checkpoint.txn ]] || continue
+              for file in "$journal"/*.txn; do
+                  [[ $file =~ /([0-9a-f]{1,15})\.txn$ ]] || continue
+                  if ((16#${BASH_REMATCH[1]} < 16#$checkpoint && $(stat -fc '%a * 5 < %b' "$journal"))); then rm -v "$file"; fi
+              done
+          done
+          instance=$(sed -n 's/^instanceId: "\(.*\)"$/\1/p' "${journals[0]}/current/VERSION" 2>/dev/null) || true
+          while [[ $instance ]]; do
+              await_zookeeper
+              answer=$(zookeeper get "$cluster/ledgers/INSTANCEID" 2>&1) || true
+              if [[ $answer != *"$instance"* ]] && grep -Eq 'Node does not exist|^[0-9a-f-]{36}$' <<<"$answer"; then
+                  echo "The volumes of this bookie belong to BookKeeper instance $instance, but ZooKeeper at $ZK_URL does not have that instance" \
+                      "in $cluster. Correct the address, or restore ZooKeeper's volumes. Keep the bookies' volumes: they contain acknowledged data." |
+                      tee /dev/termination-log || true
+                  exit 78
+              fi
+              [[ $answer == *"ConnectionLoss for"* ]] || break
+              echo "Waiting for ZooKeeper at $ZK_URL"
+              sleep 2
+          done
+          bookkeeper=/opt/bookkeeper/bin/bookkeeper
           # A bookie keeps the ID in its cookie. With empty volumes it gets a new ID, so that clients do not expect the previous data from it.
           IFS=, read -ra directories <<<"$BK_indexDirectories,$BK_ledgerDirectories,$BK_journalDirectories"
           cookie=${directories[-1]}/current/VERSION
@@ -762,7 +810,7 @@ spec:
               [[ $option != [a-z]* ]] || echo "$option=${!name}"
           done >"$BOOKIE_CONF"
           # ZooKeeper may still be starting. The first bookie of a new cluster creates the shared metadata.
-          until await_zookeeper && "$bookkeeper" shell whatisinstanceid; do
+          until [[ $instance && $answer == *"$instance"* ]] || { await_zookeeper && "$bookkeeper" shell whatisinstanceid; }; do
               if [ -z "$id" ]; then
                   path=
                   for node in ${cluster//\// }; do

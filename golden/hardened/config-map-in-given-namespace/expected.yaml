@@ -49,11 +49,20 @@ metadata:
 apiVersion: v1
 data:
   BK_autoRecoveryDaemonEnabled: "true"
+  BK_compactionRateByEntries: "50000"
+  BK_diskCheckInterval: "2000"
+  BK_gcWaitTime: "10000"
   BK_httpServerEnabled: "true"
   BK_httpServerPort: "8080"
+  BK_isForceGCAllowWhenNoSpace: "true"
+  BK_journalMaxBackups: "1"
+  BK_journalMaxSizeMB: "256"
+  BK_logSizeLimit: "134217728"
   BK_lostBookieRecoveryDelay: "600"
+  BK_majorCompactionInterval: "300"
+  BK_minorCompactionInterval: "15"
   BK_useHostNameAsBookieID: "true"
-  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx"
+  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
   ZK_URL: zk-client:2181
 kind: ConfigMap
@@ -83,7 +92,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.write.quorum.size=3 -Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps -XX:MaxDirectMemorySize=2g -Xmx1g"
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk-bookie-headless:3181
@@ -107,7 +116,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.write.quorum.size=3 -Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -334,7 +343,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: "2925695e50164043"
+        pravegagen.io/checksum: a95bca6de6f52619
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -356,7 +365,69 @@ spec:
             topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
-      - env:
+      - command:
+        - bash
+        - "-c"
+        - |
+          set -e
+          cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
+          IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
+          IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          zookeeper() {
+              local option options=(-XX:TieredStopAtLevel=1)
+              for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+                  [[ $option != -D* && $option != @* ]] || options+=("$option")
+              done
+              java -cp '/opt/bookkeeper/lib/*' "${options[@]}" org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
+          }
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
+          await_zookeeper() {
+              local server reply end=$((SECONDS + 60))
+              while ((SECONDS < end)); do
+                  for server in ${ZK_URL//[,;]/ }; do
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
+                  done
+                  echo "Waiting for ZooKeeper at $ZK_URL"
+                  sleep 2
+              done
+          }
+          # BookKeeper requires each of these intervals to exceed the previous one, which another ConfigMap can have raised.
+          if [[ $BK_gcWaitTime =~ ^[1-9][0-9]*$ && $BK_minorCompactionInterval =~ ^(0|-?[1-9][0-9]*)$ ]]; then
+              longest=$((BK_gcWaitTime / 1000))
+              if ((BK_minorCompactionInterval == 15 && longest >= 15)); then BK_minorCompactionInterval=$((longest + 1)); fi
+              if ((BK_minorCompactionInterval > longest)); then longest=$BK_minorCompactionInterval; fi
+              if [[ $BK_majorCompactionInterval == 300 ]] && ((longest >= 300)); then BK_majorCompactionInterval=$((longest + 300)); fi
+          fi
+          # A bookie cannot start on a full journal volume. It never replays the journal files that precede its last checkpoint.
+          for i in "${!journals[@]}"; do
+              journal=${journals[i]}/current mark=lastMark.$i
+              ((${#journals[@]} > 1)) || mark=lastMark
+              # Each ledger directory stores the checkpoint as an 8-byte file ID and an 8-byte offset. The oldest one counts.
+              checkpoint=$(for directory in "${ledgers[@]}"; do od -An -tx1 "$directory/current/$mark" 2>/dev/null | tr -d ' '; done |
+                  grep -Ex '[0-9a-f]{32}' | LC_ALL=C sort | sed -n '1s/^0*\(.*\).\{16\}$/\1/p')
+              [[ $checkpoint && -f $journal/$checkpoint.txn ]] || continue
+              for file in "$journal"/*.txn; do
+                  [[ $file =~ /([0-9a-f]{1,15})\.txn$ ]] || continue
+                  if ((16#${BASH_REMATCH[1]} < 16#$checkpoint && $(stat -fc '%a * 5 < %b' "$journal"))); then rm -v "$file"; fi
+              done
+          done
+          instance=$(sed -n 's/^instanceId: "\(.*\)"$/\1/p' "${journals[0]}/current/VERSION" 2>/dev/null) || true
+          while [[ $instance ]]; do
+              await_zookeeper
+              answer=$(zookeeper get "$cluster/ledgers/INSTANCEID" 2>&1) || true
+              if [[ $answer != *"$instance"* ]] && grep -Eq 'Node does not exist|^[0-9a-f-]{36}$' <<<"$answer"; then
+                  echo "The volumes of this bookie belong to BookKeeper instance $instance, but ZooKeeper at $ZK_URL does not have that instance" \
+                      "in $cluster. Correct the address, or restore ZooKeeper's volumes. Keep the bookies' volumes: they contain acknowledged data." |
+                      tee /dev/termination-log || true
+                  exit 78
+              fi
+              [[ $answer == *"ConnectionLoss for"* ]] || break
+              echo "Waiting for ZooKeeper at $ZK_URL"
+              sleep 2
+          done
+          exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie
+        env:
         - name: HOME
           value: /tmp
         envFrom:
@@ -440,11 +511,11 @@ spec:
         name: conf
         resources:
           limits:
-            cpu: 500m
-            memory: 128Mi
+            cpu: "2"
+            memory: 4Gi
           requests:
-            cpu: 50m
-            memory: 128Mi
+            cpu: 500m
+            memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -541,7 +612,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 0adc083e1050e8da
+        pravegagen.io/checksum: 660cb1494a43ab26
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -556,6 +627,49 @@ spec:
       containers:
       - args:
         - segmentstore
+        command:
+        - sh
+        - "-c"
+        - |
+          set -e
+          # A segment container creates its znode before its first file. Files without the znode therefore belong to another cluster.
+          check_storage() (
+              metadata=/segmentstore/containers password=/dev/null cluster=pravega-cluster root='' server=''
+              eval set -- '$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS' $JAVA_OPTS ${NFS_MOUNT:+-Dfilesystem.root=$NFS_MOUNT} \
+                  '-Dpravegaservice.zk.connect.uri=$ZK_URL' $PRAVEGA_SEGMENTSTORE_OPTS
+              for option; do
+                  shift
+                  value=${option#*=}
+                  case ${option#-Dpravegaservice.} in
+                  -Dfilesystem.root=*) root=$value ;;
+                  -Dbookkeeper.zk.metadata.path=* | -Dbookkeeper.zkMetadataPath=*) metadata=${value%/} ;;
+                  -Dzookeeper.* | -Djava* | -Djdk.* | -Dlogback.*) set -- "$@" "$option" ;;
+                  dataLog*=INMEMORY) return 0 ;;
+                  clusterName=*) cluster=$value ;;
+                  zk.connect.uri=* | zkURL=*) server=$value ;;
+                  zk.connect.security.enable=[TtYy1]* | secureZK=[TtYy1]*)
+                      set -- "$@" -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty ;;
+                  zk.*.trustStore.location=* | zkTrustStore=*) set -- "$@" "-Dzookeeper.ssl.trustStore.location=$value" ;;
+                  zk.*.trustStore.pwd.location=?* | zkTrustStorePasswordPath=?*) password=$value ;;
+                  esac
+              done
+              [ -n "$(find "$root/_system/containers" -type f 2>/dev/null | head -n 1)" ] || return 0
+              until answer=$(sed 's/^\s*//; s/\s*$//; s/[\\"]/\\&/g; s/..*/"-Dzookeeper.ssl.trustStore.password=&"/' "$password" |
+                  java @/dev/stdin -XX:TieredStopAtLevel=1 -cp '/opt/pravega/lib/*' "$@" org.apache.zookeeper.ZooKeeperMain \
+                      -server "$server" stat "/pravega/$cluster$metadata" 2>&1); do
+                  case $answer in *'Node does not exist'*)
+                      echo "Long-term storage in $root contains Pravega data, but ZooKeeper at $server has no segment containers for cluster $cluster." \
+                          "For a new cluster, use empty storage. For an existing cluster, correct the address or restore ZooKeeper's volumes." |
+                          tee /dev/termination-log || true
+                      return 78 ;;
+                  esac
+                  echo "Waiting for ZooKeeper at $server: $(echo "$answer" | grep -E 'Error|Exception' | tail -n 1)"
+                  sleep 2
+              done
+          )
+          check_storage
+          exec /opt/pravega/scripts/entrypoint.sh "$@"
+        - start
         env:
         - name: POD_NAME
           valueFrom:
@@ -664,11 +778,11 @@ spec:
         name: long-term-storage
         resources:
           limits:
-            cpu: 500m
-            memory: 32Mi
+            cpu: "2"
+            memory: 4Gi
           requests:
-            cpu: 10m
-            memory: 32Mi
+            cpu: "1"
+            memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -749,7 +863,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 816bd206266497ce
+        pravegagen.io/checksum: e4efd87c9aefca1f
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -58,7 +58,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pr
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.write.quorum.size=3 -Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dmyfs.root=/a -Dmyfs.user=pravega -Dpravegaservice.clusterName=pr -Dpravegaservice.container.count=4 -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dmyfs.root=/a -Dmyfs.user=pravega -Dpravegaservice.clusterName=pr -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -398,7 +398,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 8bbee2a407dea6d3
+        pravegagen.io/checksum: 03e1035799d19f76
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -35,7 +35,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.write.quorum.size=3 -Dcontroller.container.count=4 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps -XX:MaxDirectMemorySize=2g -Xmx1g"
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk.other.svc.cluster.local:3181
@@ -59,7 +59,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.write.quorum.size=3 -Dcontroller.container.count=4 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk.other.svc.cluster.local:2181
@@ -257,7 +257,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 307baa26787f07b2
+        pravegagen.io/checksum: 19b1f3f7eac7ace3
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -272,6 +272,49 @@ spec:
       containers:
       - args:
         - segmentstore
+        command:
+        - sh
+        - "-c"
+        - |
+          set -e
+          # A segment container creates its znode before its first file. Files without the znode therefore belong to another cluster.
+          check_storage() (
+              metadata=/segmentstore/containers password=/dev/null cluster=pravega-cluster root='' server=''
+              eval set -- '$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS' $JAVA_OPTS ${NFS_MOUNT:+-Dfilesystem.root=$NFS_MOUNT} \
+                  '-Dpravegaservice.zk.connect.uri=$ZK_URL' $PRAVEGA_SEGMENTSTORE_OPTS
+              for option; do
+                  shift
+                  value=${option#*=}
+                  case ${option#-Dpravegaservice.} in
+                  -Dfilesystem.root=*) root=$value ;;
+                  -Dbookkeeper.zk.metadata.path=* | -Dbookkeeper.zkMetadataPath=*) metadata=${value%/} ;;
+                  -Dzookeeper.* | -Djava* | -Djdk.* | -Dlogback.*) set -- "$@" "$option" ;;
+                  dataLog*=INMEMORY) return 0 ;;
+                  clusterName=*) cluster=$value ;;
+                  zk.connect.uri=* | zkURL=*) server=$value ;;
+                  zk.connect.security.enable=[TtYy1]* | secureZK=[TtYy1]*)
+                      set -- "$@" -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty ;;
+                  zk.*.trustStore.location=* | zkTrustStore=*) set -- "$@" "-Dzookeeper.ssl.trustStore.location=$value" ;;
+                  zk.*.trustStore.pwd.location=?* | zkTrustStorePasswordPath=?*) password=$value ;;
+                  esac
+              done
+              [ -n "$(find "$root/_system/containers" -type f 2>/dev/null | head -n 1)" ] || return 0
+              until answer=$(sed 's/^\s*//; s/\s*$//; s/[\\"]/\\&/g; s/..*/"-Dzookeeper.ssl.trustStore.password=&"/' "$password" |
+                  java @/dev/stdin -XX:TieredStopAtLevel=1 -cp '/opt/pravega/lib/*' "$@" org.apache.zookeeper.ZooKeeperMain \
+                      -server "$server" stat "/pravega/$cluster$metadata" 2>&1); do
+                  case $answer in *'Node does not exist'*)
+                      echo "Long-term storage in $root contains Pravega data, but ZooKeeper at $server has no segment containers for cluster $cluster." \
+                          "For a new cluster, use empty storage. For an existing cluster, correct the address or restore ZooKeeper's volumes." |
+                          tee /dev/termination-log || true
+                      return 78 ;;
+                  esac
+                  echo "Waiting for ZooKeeper at $server: $(echo "$answer" | grep -E 'Error|Exception' | tail -n 1)"
+                  sleep 2
+              done
+          )
+          check_storage
+          exec /opt/pravega/scripts/entrypoint.sh "$@"
+        - start
         env:
         - name: POD_NAME
           valueFrom:
@@ -380,11 +423,11 @@ spec:
         name: long-term-storage
         resources:
           limits:
-            cpu: 500m
-            memory: 32Mi
+            cpu: "2"
+            memory: 4Gi
           requests:
-            cpu: 10m
-            memory: 32Mi
+            cpu: "1"
+            memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -465,7 +508,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: a648613d4d8b0ca9
+        pravegagen.io/checksum: 463ec26ab023a8e7
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -36,7 +36,7 @@ data:
     fi
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
-        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $SERVER_JVMFLAGS"
+        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
         if [[ -f /data/conf/zoo.cfg ]]; then
             old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
@@ -593,11 +593,11 @@ spec:
         name: secrets
         resources:
           limits:
-            cpu: 500m
-            memory: 64Mi
+            cpu: "1"
+            memory: 2Gi
           requests:
-            cpu: 50m
-            memory: 64Mi
+            cpu: 250m
+            memory: 2Gi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

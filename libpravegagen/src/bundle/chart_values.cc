@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "value/quantity.h"
 
 namespace pvg {
 
@@ -17,6 +18,10 @@ constexpr std::string_view kBookkeeper = "BookkeeperCluster";
 constexpr std::string_view kPravega = "PravegaCluster";
 
 constexpr std::string_view kAboutSize = "Size of each volume. It cannot be changed after the first installation.";
+constexpr std::string_view kAboutBookieSize =
+    "Size of each volume. It cannot be changed after the first installation. To reduce it below 10Gi, regenerate the chart.";
+constexpr std::string_view kAboutCpuLimit =
+    "The JVM keeps the processor count of the original limit. To change both, regenerate the chart.";
 constexpr std::string_view kAboutClass =
     "StorageClass of the volumes (empty: the default class). It cannot be changed after the first installation.";
 constexpr std::string_view kAboutVersion = "Change only the patch version here. For another major or minor version, regenerate the chart.";
@@ -37,13 +42,13 @@ constexpr std::array kChartRows = {
     ChartValueRow{"bookkeeper.image.repository", kBookkeeper, "spec.image.imageSpec.repository", ValueForm::repository, ""},
     ChartValueRow{"bookkeeper.image.pullPolicy", kBookkeeper, "spec.image.imageSpec.pullPolicy", ValueForm::pull_policy, ""},
     ChartValueRow{"bookkeeper.cpu.request", kBookkeeper, "spec.resources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"bookkeeper.cpu.limit", kBookkeeper, "spec.resources.limits.cpu", ValueForm::quantity, ""},
+    ChartValueRow{"bookkeeper.cpu.limit", kBookkeeper, "spec.resources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
     ChartValueRow{"bookkeeper.journal.size", kBookkeeper, "spec.storage.journalVolumeClaimTemplate.resources.requests.storage",
-                  ValueForm::quantity, kAboutSize},
+                  ValueForm::quantity, kAboutBookieSize},
     ChartValueRow{"bookkeeper.journal.storageClass", kBookkeeper, "spec.storage.journalVolumeClaimTemplate.storageClassName",
                   ValueForm::storage_class, kAboutClass},
     ChartValueRow{"bookkeeper.ledgers.size", kBookkeeper, "spec.storage.ledgerVolumeClaimTemplate.resources.requests.storage",
-                  ValueForm::quantity, kAboutSize},
+                  ValueForm::quantity, kAboutBookieSize},
     ChartValueRow{"bookkeeper.ledgers.storageClass", kBookkeeper, "spec.storage.ledgerVolumeClaimTemplate.storageClassName",
                   ValueForm::storage_class, kAboutClass},
     ChartValueRow{"bookkeeper.index.size", kBookkeeper, "spec.storage.indexVolumeClaimTemplate.resources.requests.storage",
@@ -57,10 +62,10 @@ constexpr std::array kChartRows = {
                   ValueForm::claim_name, "Name of an existing PersistentVolumeClaim for long-term storage."},
     ChartValueRow{"controller.replicas", kPravega, "spec.pravega.controllerReplicas", ValueForm::count, ""},
     ChartValueRow{"controller.cpu.request", kPravega, "spec.pravega.controllerResources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"controller.cpu.limit", kPravega, "spec.pravega.controllerResources.limits.cpu", ValueForm::quantity, ""},
+    ChartValueRow{"controller.cpu.limit", kPravega, "spec.pravega.controllerResources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
     ChartValueRow{"segmentStore.replicas", kPravega, "spec.pravega.segmentStoreReplicas", ValueForm::count, ""},
     ChartValueRow{"segmentStore.cpu.request", kPravega, "spec.pravega.segmentStoreResources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"segmentStore.cpu.limit", kPravega, "spec.pravega.segmentStoreResources.limits.cpu", ValueForm::quantity, ""},
+    ChartValueRow{"segmentStore.cpu.limit", kPravega, "spec.pravega.segmentStoreResources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
 };
 
 constexpr std::array kSwitches = {
@@ -102,10 +107,16 @@ std::string_view minor_version(std::string_view version) {
   return three ? version.substr(0, last + 1) : std::string_view();
 }
 
+// Returns another CPU amount or volume size from which hardened mode derives the same settings. A chart keeps those settings as they are.
+std::string nearby_quantity(std::string_view now) {
+  const std::int64_t whole = Quantity::parse(now).value_or(Quantity()).value();
+  return whole < kMebi ? std::to_string(whole * 1000 - 3) + "m" : std::to_string((whole / 1024 + 2) | 1) + "Ki";
+}
+
 // Other texts than the one at hand that a rendering may take; the first that it does take is compared.
 std::vector<std::string> probes(ValueForm form, std::string_view now) {
   switch (form) {
-    case ValueForm::quantity: return {"1031m", "131m", "1031Gi", "7331Gi"};
+    case ValueForm::quantity: return {nearby_quantity(now), "1031m", "131m", "1031Gi", "7331Gi"};
     case ValueForm::pull_policy: return {now == "Always" ? "Never" : "Always"};
     case ValueForm::patch_version: return {std::string(minor_version(now)) + "977"};
     case ValueForm::repository: return {"other.example/of/this"};

@@ -58,7 +58,8 @@ constexpr Action kActions[] = {
     {"starter", "init", "", "",
      [](const Request& request, pvg_result& made) {
        const CallOptions& given = request.given;
-       made.compiled = starter_file(given_or(given.size, "laptop"), given_or(given.storage), given_or(given.zones), given_or(given.only));
+       made.compiled = starter_file(given_or(given.size, "laptop"), given_or(given.storage), given_or(given.zones), given_or(given.only),
+                                    given_or(given.name), given_or(given.namespace_));
      }},
     {"summarize", "render", "summary", "inputs",
      [](const Request& request, pvg_result& made) {
@@ -186,7 +187,7 @@ bool takes_field(const Action& action, std::string_view field) { return has_word
 bool takes_option(const Action& action, std::string_view name) {
   const std::span<const Option> options = all_options();
   const Option& option = *std::find_if(options.begin(), options.end(), [&](const Option& one) { return one.name == name; });
-  return option.actions == "inputs" ? takes_field(action, "inputs") : has_word(option.actions, action.function);
+  return (has_word(option.actions, "inputs") && takes_field(action, "inputs")) || has_word(option.actions, action.function);
 }
 
 // Returns the action's output format of that name, or its default format if there is no name.

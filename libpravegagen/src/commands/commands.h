@@ -126,8 +126,8 @@ enum class OldState : std::uint8_t { resources, live, objects };
                                          OutputFormat format);
 
 // A commented file of resources to start from (sizing/starter.h); between zones stand commas.
-[[nodiscard]] CompileResult starter_file(std::string_view size, std::string_view storage, std::string_view zones,
-                                         std::string_view only = {});
+[[nodiscard]] CompileResult starter_file(std::string_view size, std::string_view storage, std::string_view zones, std::string_view only,
+                                         std::string_view name, std::string_view namespace_ = {});
 
 // What the objects ask of a Kubernetes cluster (sizing/demand.h). The format is text, json or yaml.
 [[nodiscard]] CompileResult summarize(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format);

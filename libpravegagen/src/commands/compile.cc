@@ -11,6 +11,7 @@
 #include "effective/server_rules.h"
 #include "graph/audit.h"
 #include "graph/images.h"
+#include "graph/lint_text.h"
 #include "graph/pod_security.h"
 #include "program/defaults.h"
 #include "program/documents.h"
@@ -26,6 +27,7 @@
 #include "rules/rules.h"
 #include "rules/zookeeper_clients.h"
 #include "schema/value_text.h"
+#include "survival/placement_rules.h"
 #include "survival/survival_assert.h"
 #include "text/kubernetes_names.h"
 #include "value/diagnostic_at.h"
@@ -116,6 +118,7 @@ void decode(const std::vector<Source>& sources, const CompileOptions& options, R
   const bool readable = !diagnostics.has_errors();
   run.documents = with_lists_opened(std::move(run.documents), sources, diagnostics);
   run.config = read_render_config(sources, run.documents, diagnostics);
+  read_waivers(run.config, diagnostics);
   run.mode = mode_of(options, run.config.spec);
   run.platform = resolve_platform(run.config.spec);
   run.is_running = options.runs;
@@ -162,8 +165,8 @@ void check_rendered_servers(const Run& run, const Graph& graph, const Graph* bef
   std::vector<std::string> overlays = run.config.spec.overlays.value_or(TextList());
   const Document* config = overlays.empty() ? nullptr : run.config.document;
   overlays.insert(overlays.end(), run.overlays.begin(), run.overlays.end());
-  effective::check_server_rules({run.program, run.mode, run.platform.nodes == 1, std::move(overlays), config, diagnostics}, graph,
-                                before_overlays);
+  effective::check_server_rules({run.program, run.links, run.mode, run.platform.nodes == 1, std::move(overlays), config, diagnostics},
+                                graph, before_overlays);
 }
 
 // Errors about the meaning of valid fields, about properties and about references (PVG1501 to PVG1799) leave objects that can be built.
@@ -300,6 +303,8 @@ void compile(Run& run, Diagnostics& diagnostics) {
   order(run.graph);
   if (run.mode == Mode::hardened) check_guards(run.platform, run.graph, diagnostics);
   check_claims(run.program, run.platform, run.graph, run.mode, diagnostics);
+  if (run.is_running) return;
+  survival::check_placement(run.config, run.platform, run.graph, diagnostics);
   if (!run.config.spec.assert_) return;
   const bool has_only_zookeeper = run.program.pravega.empty() && run.program.bookkeeper.empty();
   const auto subjects = has_only_zookeeper ? &survival::standalone_ensembles : &survival::stacks_of;
@@ -313,6 +318,7 @@ bool is_readable(const Diagnostics& diagnostics) {
 }
 
 void conclude(const CompileOptions& options, Diagnostics& diagnostics) {
+  diagnostics.drop_waived();
   if (options.strict) diagnostics.escalate();
   diagnostics.sort();
 }
@@ -327,6 +333,7 @@ Run compiled(const std::vector<Source>& sources, const CompileOptions& options, 
   Run run = read(sources, options, diagnostics, begin, end);
   complete(sources, options, run, diagnostics);
   if (is_readable(diagnostics)) compile(run, diagnostics);
+  diagnostics.drop_waived();
   return run;
 }
 

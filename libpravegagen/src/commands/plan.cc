@@ -10,6 +10,7 @@
 #include "commands/finding_reports.h"
 #include "commands/graph.h"
 #include "commands/tree_text.h"
+#include "effective/server_rules.h"
 #include "model/security.h"
 #include "plan/helm_release.h"
 #include "plan/live_query.h"
@@ -305,10 +306,11 @@ CompileResult advise_scale(const std::vector<Source>& sources, const CompileOpti
   }
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
+  const std::vector<effective::Capacity> capacities = effective::capacities(run.program, run.links, run.graph);
   std::vector<ScaleAdvice> advice;
   for (std::size_t i = 0; i < stacks.size(); ++i) {
     const auto& pravega = run.program.pravega[i].spec.pravega;
-    advice.push_back(scale_advice(stacks[i], segment_containers(value_or_empty(pravega)), *wanted));
+    advice.push_back(scale_advice(stacks[i], segment_containers(value_or_empty(pravega)), *wanted, capacities[i]));
   }
   result.output = format == OutputFormat::text ? advice_text(advice) : tree_text(advice_value(advice), format);
   return result;

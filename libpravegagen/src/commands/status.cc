@@ -12,9 +12,11 @@
 #include "commands/tree_text.h"
 #include "compare/live_objects.h"
 #include "compare/workload_change.h"
+#include "program/documents.h"
 #include "resolve/hardened_pravega.h"
 #include "schema/value_text.h"
 #include "status/cluster_status_text.h"
+#include "status/server_report.h"
 #include "status/stream_check.h"
 #include "text/trim.h"
 #include "value/reader.h"
@@ -34,12 +36,18 @@ Run compiled_as_running(const std::vector<Source>& sources, CompileOptions optio
   return compiled(sources, options, diagnostics);
 }
 
-std::vector<ExpectedWorkload> workloads_of(const Graph& graph) {
+std::vector<ExpectedWorkload> workloads_of(const Run& run) {
+  std::map<const Document*, std::size_t> pravega;
+  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) pravega.emplace(run.program.pravega[i].document, i);
   std::vector<ExpectedWorkload> out;
-  for (const ComparedObject& object : compared_objects(graph)) {
+  for (const ComparedObject& object : compared_objects(run.graph)) {
     if (object.node->role != Role::workload) continue;
     out.push_back(
         {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
+    const auto index = pravega.find(object.node->origin);
+    if (object.node->component != Component::segment_store || index == pravega.end()) continue;
+    if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;
+    out.back().ensemble_size = run.model.pravega[index->second].segment_store.ledgers.ensemble;
   }
   return out;
 }
@@ -68,6 +76,11 @@ void take(Document document, ObservedObjects& objects, Diagnostics& diagnostics)
       const std::string name(at(object.tree, "involvedObject").text_at("name"));
       const auto claim = objects.find(object_key({"v1", "PersistentVolumeClaim", object.namespace_, name, nullptr, {}}));
       if (claim != objects.end()) observe_event(object.tree, claim->second);
+    }
+    if (object.kind == "ServerHealth" && api_group(object.api_version) == "pravegagen.io") {
+      const auto pod = objects.find(object_key({"v1", "Pod", object.namespace_, object.name, nullptr, {}}));
+      if (pod != objects.end()) observe_server_report(object.tree, pod->second);
+      continue;
     }
     std::optional<ObservedObject> observed = observed_object(object);
     if (!observed) continue;
@@ -134,7 +147,7 @@ std::string spoken_names(const std::vector<ClusterStatus>& clusters) {
 Watched watch(const std::vector<Source>& sources, const CompileOptions& options, Diagnostics& diagnostics) {
   Watched out;
   if (!sources.empty()) {
-    out.expected = workloads_of(compiled_as_running(sources, options, diagnostics).graph);
+    out.expected = workloads_of(compiled_as_running(sources, options, diagnostics));
   }
   conclude(options, diagnostics);
   return out;

@@ -21,6 +21,7 @@ void set_owner(const Owners& owners, Node& node) {
 void finish(const Platform& platform, const Owners& owners, const Foundations& foundations, Graph& graph) {
   for (Node& node : graph.nodes) {
     set_owner(owners, node);
+    if (auto* service = std::get_if<kube::Service>(&node.object)) service->ip_families = platform.ip_families;
     TextMap& annotations = metadata_of(node.object).annotations;
     for (const auto& [key, value] : platform.common_annotations) annotations.emplace(key, value);
   }

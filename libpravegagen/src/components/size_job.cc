@@ -17,7 +17,7 @@ kube::Object size_job(const ZookeeperModel& model, const kube::PodTemplate& serv
       Value::map({{"command", Value::list({"bash", "-c", job.script})}, {"name", "size"}, {"resources", job.resources}});
   out.pod.merged = job_pod(server.merged.is_null() ? kube::pod_template_value(server) : server.merged, JobRole::client, container, labels);
   out.pod.merged.find("spec")->set("restartPolicy", "OnFailure");
-  add_job_metadata(model.workload.job_metadata, out.pod.merged);
+  add_job_metadata(model.workload.job_metadata, JobRole::client, out.pod.merged);
   out.backoff_limit = job.backoff_limit;
   out.ttl_seconds_after_finished = job.ttl_seconds_after_finished;
   // The pod template of a Job is immutable, so the name contains its hash.

@@ -140,7 +140,8 @@ ServerInput server_input(const Document& document, Component component) {
             .resources = at(pod, "resources"),
             .pod_template = at(spec, "podTemplate"),
             .typed_config = at(spec, "config"),
-            .mounts = at(spec, "volumeMounts")};
+            .mounts = at(spec, "volumeMounts"),
+            .storage = at(spec, "persistence")};
   }
   if (component == Component::bookie) {
     return {.document = document,
@@ -148,7 +149,8 @@ ServerInput server_input(const Document& document, Component component) {
             .jvm_lists = at(spec, "jvmOptions"),
             .env_vars = at(spec, "envVars"),
             .resources = at(spec, "resources"),
-            .pod_template = at(spec, "podTemplate")};
+            .pod_template = at(spec, "podTemplate"),
+            .storage = at(spec, "storage")};
   }
   const Value& pravega = at(spec, "pravega");
   if (component == Component::controller) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "effective/server_config.h"
+#include "program/link.h"
 #include "resources/resource.h"
 #include "schema/context.h"
 #include "text/diagnostic.h"
@@ -48,12 +49,14 @@ struct ServerInput {
   const Value& pod_template = kNotWritten;
   const Value& typed_config = kNotWritten;
   const Value& mounts = kNotWritten;
+  const Value& storage = kNotWritten;
 };
 [[nodiscard]] ServerInput server_input(const Document& document, Component component);
 
 // What the checks of all servers share.
 struct RunFacts {
   const Program& program;
+  const Links& links;
   Mode mode;
   bool has_one_node;
   std::vector<std::string> overlays;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "resources/operator_values.h"
+#include "schema/pass_through_type.h"
 #include "text/ascii.h"
 #include "text/trim.h"
 #include "value/scalar_resolve.h"
@@ -239,6 +241,7 @@ Volume volume_at(const Value& workload, const ServerConfig& server, std::string_
     if (at(claim, "metadata").text_at("name") != out.name) continue;
     out.kind = Volume::Kind::claim_template;
     out.source = out.name;
+    if (const std::optional<Quantity> size = quantity_of(storage_request(at(claim, "spec")))) out.bytes = size->value();
     return out;
   }
   const Value* volume = named_item(at(*server.pod, "volumes"), out.name);

@@ -7,6 +7,7 @@
 #include "effective/server_checks.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
+#include "value/diagnostic_at.h"
 #include "value/quantity.h"
 
 namespace pvg::effective {
@@ -172,6 +173,25 @@ void check_memory(const CheckedServer& server, const JavaFlags& flags) {
   }
 }
 
+// The Java 11 of Pravega's images predates support for cgroup v2.
+void check_heap_is_set(const CheckedServer& server, const JavaFlags& flags) {
+  const ServerConfig& config = server.config;
+  const auto bounds_heap = [](const std::string& flag) { return memory::sets_heap(flag) || flag.starts_with("-XX:MaxRAM="); };
+  const bool has_old_java = config.image_kind == ImageKind::pravega || config.image_kind == ImageKind::pravega_bookkeeper;
+  if (!has_old_java || !config.memory_limit || std::ranges::any_of(flags.texts, bounds_heap)) return;
+  // The operator's webhook has its own rule for the segment store.
+  if (config.component == Component::segment_store && !server.is_hardened()) return;
+  const bool is_controller = config.component == Component::controller;
+  const FieldPath path = config.component == Component::bookie
+                             ? FieldPath{"spec", "jvmOptions", "memoryOpts"}
+                             : FieldPath{"spec", "pravega", is_controller ? "controllerjvmOptions" : "segmentStoreJVMOptions"};
+  const std::int64_t heap = std::max(*config.memory_limit / (is_controller ? 2 : 4), config.memory.initial.value_or(0));
+  server.run.diagnostics.add(diagnostic_at(server.input.document, Severity::warning, Code::memory_sizes, path,
+                                           "the JVM has no -Xmx; on a node with cgroup v2, this image's Java sizes the heap from the "
+                                           "node's memory, so the container can be OOM-killed",
+                                           "add -Xmx" + std::to_string(heap / kMebi) + "m to the JVM options"));
+}
+
 }  // namespace
 
 void check_jvm(const CheckedServer& server) {
@@ -179,6 +199,7 @@ void check_jvm(const CheckedServer& server) {
   const bool has_own_flags = std::ranges::any_of(flags.causes, [](const Cause& cause) { return bool(cause); });
   if (server.is_hardened() && has_own_flags) check_java_starts(server, flags);
   check_memory(server, flags);
+  check_heap_is_set(server, flags);
 }
 
 }  // namespace pvg::effective

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "catalog/property_value.h"
+#include "effective/capacity.h"
 #include "effective/checked_server.h"
 
 namespace pvg::effective {
@@ -42,5 +43,9 @@ void check_jvm(const CheckedServer& server);
 
 // Checks the data directories, the network namespace and the variables of the start scripts (pod_rules.cc).
 void check_pod(const CheckedServer& server);
+
+// These check that the files of a server fit on its volumes (capacity_rules.cc).
+void check_capacity(const RunFacts& run, const Document& bookkeeper, const Capacity& capacity);
+void check_zookeeper_capacity(const CheckedServer& server);
 
 }  // namespace pvg::effective

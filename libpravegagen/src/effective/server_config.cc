@@ -226,6 +226,14 @@ std::string_view ServerConfig::text(std::string_view key) const {
   return found ? default_in_image(*found.property) : std::string_view();
 }
 
+double ServerConfig::amount(std::string_view key) const {
+  const Property& known = *find_property(product, key).property;
+  for (const std::string_view value : {text(key), default_in_image(known)}) {
+    if (const std::optional<double> number = property_operand(known, value).number) return std::max(0.0, *number);
+  }
+  return 0;
+}
+
 bool ServerConfig::is_enabled(std::string_view key) const { return property_switch(product, text(key)).value_or(false); }
 
 std::string_view ServerConfig::system_property(std::string_view name) const {

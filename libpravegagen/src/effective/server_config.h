@@ -60,6 +60,7 @@ struct Volume {
   std::string source;  // The template's name, the claimName, the host path, "server:path" for nfs, or the type of another source.
   std::string path;    // The directory relative to the root of the volume: the mount's subPath, then the rest of the directory's path.
   bool read_only = false;
+  std::int64_t bytes = 0;  // The size that a volumeClaimTemplate requests. It is zero for other kinds.
 };
 
 struct DataDirectory {
@@ -126,6 +127,8 @@ struct ServerConfig {
   [[nodiscard]] Setting property_or_default(std::string_view key) const;
   // Returns the text of property_or_default(). It is empty if the value is not known.
   [[nodiscard]] std::string_view text(std::string_view key) const;
+  // Returns a size, count or duration. A negative value counts as zero, and one that is not known or not a number as the default.
+  [[nodiscard]] double amount(std::string_view key) const;
   [[nodiscard]] bool is_enabled(std::string_view key) const;
   // Returns the value of the last JVM option -Dname=value, or an empty text.
   [[nodiscard]] std::string_view system_property(std::string_view name) const;

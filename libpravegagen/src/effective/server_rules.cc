@@ -45,7 +45,7 @@ Value server_tree(const kube::Object& object) {
   if (const auto* set = std::get_if<kube::StatefulSet>(&object)) {
     auto& copy = part.emplace<kube::StatefulSet>();
     copy.pod = server_parts(set->pod);
-    for (const kube::ClaimTemplate& claim : set->claim_templates) copy.claim_templates.emplace_back().metadata.name = claim.metadata.name;
+    copy.claim_templates = set->claim_templates;
   } else if (const auto* deployment = std::get_if<kube::Deployment>(&object)) {
     part.emplace<kube::Deployment>().pod = server_parts(deployment->pod);
   } else if (const auto* map = std::get_if<kube::ConfigMap>(&object)) {
@@ -60,7 +60,10 @@ Value server_tree(const kube::Object& object) {
 
 // Returns false if the server has only generated values, which need no check.
 bool has_input_to_check(const ServerInput& input, Component component, const RunFacts& run) {
-  for (const Value* part : {&input.custom_storage, &input.jvm_lists, &input.env, &input.pod_template, &input.typed_config, &input.mounts}) {
+  // The operators' own defaults overfill the journal volume, and leave the controller without a heap size.
+  if (run.mode == Mode::operators && (component == Component::bookie || component == Component::controller)) return true;
+  for (const Value* part :
+       {&input.custom_storage, &input.jvm_lists, &input.env, &input.pod_template, &input.typed_config, &input.mounts, &input.storage}) {
     if (!part->empty()) return true;
   }
   if (!input.env_vars.empty() && !run.program.config_maps.empty()) return true;
@@ -95,10 +98,32 @@ class RenderedServers {
   [[nodiscard]] std::optional<ServerConfig> config_of(const Node& workload) {
     trees_.clear();
     const std::string& namespace_ = kube::metadata(workload.object).namespace_;
-    return server_config(tree(workload), namespace_, [&](std::string_view kind, std::string_view name) -> const Value* {
-      const auto found = sources_.find(Key(name, kind, namespace_));
-      return found == sources_.end() ? nullptr : &tree(*found->second);
-    });
+    std::optional<ServerConfig> config =
+        server_config(tree(workload), namespace_, [&](std::string_view kind, std::string_view name) -> const Value* {
+          const auto found = sources_.find(Key(name, kind, namespace_));
+          return found == sources_.end() ? nullptr : &tree(*found->second);
+        });
+    if (config && config->component == Component::bookie) disks_.emplace(workload.origin, bookie_disks(*config));
+    if (config && config->component == Component::segment_store) writers_.emplace(workload.origin, ledger_writers(*config));
+    return config;
+  }
+
+  // Whether config_of() has read the bookies or segment stores of this resource.
+  [[nodiscard]] bool has_read(const Document* resource) const { return disks_.contains(resource) || writers_.contains(resource); }
+
+  // `pravega` is null if the input does not contain the cluster that writes to the bookies.
+  [[nodiscard]] Capacity capacity_of(const Document* bookkeeper, const Document* pravega) {
+    Capacity out;
+    for (const Document* resource : {bookkeeper, pravega}) {
+      for (const Node* workload : workloads_of(resource)) {
+        const auto* set = std::get_if<kube::StatefulSet>(&workload->object);
+        if (set == nullptr || (!has_read(resource) && !config_of(*workload))) continue;
+        if (resource == bookkeeper) out.bookies += set->replicas.value_or(1);
+      }
+    }
+    if (disks_.contains(bookkeeper)) out.disks = disks_.at(bookkeeper);
+    if (writers_.contains(pravega)) out.writers = writers_.at(pravega);
+    return out;
   }
 
  private:
@@ -109,6 +134,8 @@ class RenderedServers {
   std::map<Key, const Node*> sources_;
   std::multimap<const Document*, const Node*> workloads_;
   std::list<Value> trees_;
+  std::map<const Document*, BookieDisks> disks_;
+  std::map<const Document*, LedgerWriters> writers_;
 };
 
 // A property that reaches a server by another route than the resource's options.
@@ -215,6 +242,13 @@ class ServerRules {
       check_indirect_options<PravegaClusterSpec>(copy, kPravegaOptionRules, *options_, indirect_, run_);
       if (segment_store_port(options) && segment_store_port(options) != port) report_moved_port();
     }
+    for (std::size_t i = 0; i < run_.program.bookkeeper.size(); ++i) {
+      const Document* bookkeeper = run_.program.bookkeeper[i].document;
+      const PravegaResource* linked = run_.links.bookkeeper[i].pravega;
+      const Document* pravega = linked != nullptr ? linked->document : nullptr;
+      if (servers_.has_read(bookkeeper) || servers_.has_read(pravega))
+        check_capacity(run_, *bookkeeper, servers_.capacity_of(bookkeeper, pravega));
+    }
   }
 
  private:
@@ -252,6 +286,7 @@ class ServerRules {
       check_relations(server, properties);
       check_jvm(server);
       check_pod(server);
+      check_zookeeper_capacity(server);
       for (const auto& [setting, cause] : properties) {
         if (!cause || cause.route == Cause::Route::option || cause.route == Cause::Route::field || !setting->reference.empty()) continue;
         indirect_.push_back({setting->spelling, setting->value, cause, setting->secret});
@@ -281,6 +316,16 @@ class ServerRules {
 
 void check_server_rules(const RunFacts& run, const Graph& graph, const Graph* before_overlays) {
   ServerRules(run, graph, before_overlays).check_all();
+}
+
+std::vector<Capacity> capacities(const Program& program, const Links& links, const Graph& graph) {
+  RenderedServers servers(graph);
+  std::vector<Capacity> out;
+  for (std::size_t i = 0; i < program.pravega.size(); ++i) {
+    const BookkeeperResource* bookkeeper = links.pravega[i].bookkeeper;
+    out.push_back(bookkeeper != nullptr ? servers.capacity_of(bookkeeper->document, program.pravega[i].document) : Capacity());
+  }
+  return out;
 }
 
 }  // namespace pvg::effective

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "graph/audit_pod.h"
+#include "value/diagnostic_at.h"
 
 namespace pvg::detail {
 
@@ -101,8 +102,15 @@ void Findings::add(Severity severity, Code code, FieldPath path, std::string mes
     path = node_.overlaid_by != nullptr ? FieldPath{"spec", "overlays"} : FieldPath{"metadata", "name"};
   }
   const Found found = locate(document->root, path);
-  diagnostics_.add(
-      {code, severity, std::move(path), Location{document->source, found.span}, std::move(message), std::move(hint), {}, false});
+  diagnostics_.add({code,
+                    severity,
+                    std::move(path),
+                    Location{document->source, found.span},
+                    std::move(message),
+                    std::move(hint),
+                    {},
+                    false,
+                    resource_title(*node_.origin)});
 }
 
 }  // namespace pvg::detail

@@ -203,10 +203,12 @@ class Linter {
     const auto over_hosts = [](const Value& term) { return term.text_at("topologyKey") == "kubernetes.io/hostname"; };
     const auto& required = items(terms);
     const auto& spread = items(at(pod, "topologySpreadConstraints"));
-    const bool apart = std::any_of(required.begin(), required.end(), over_hosts) ||
-                       std::any_of(spread.begin(), spread.end(), [&](const Value& constraint) {
-                         return over_hosts(constraint) && constraint.text_at("whenUnsatisfiable") == "DoNotSchedule";
-                       });
+    const bool apart =
+        std::any_of(required.begin(), required.end(), over_hosts) ||
+        std::ranges::any_of(required, [](const Value& term) { return term.text_at("topologyKey") == "topology.kubernetes.io/zone"; }) ||
+        std::any_of(spread.begin(), spread.end(), [&](const Value& constraint) {
+          return over_hosts(constraint) && constraint.text_at("whenUnsatisfiable") == "DoNotSchedule";
+        });
     if (!apart)
       add("L15", std::string(kPod) + "affinity",
           "no required pod anti-affinity or topology spread constraint uses kubernetes.io/hostname, so several replicas might run on the "

@@ -11,6 +11,9 @@
 
 namespace pvg {
 
+// Checks the waivers of the RenderConfig, and registers those for warnings with the diagnostics.
+void read_waivers(const RunConfig& config, Diagnostics& diagnostics);
+
 // The findings without the waived ones; a waiver of nothing is a warning.
 [[nodiscard]] std::vector<LintFinding> waived(std::vector<LintFinding> findings, const RunConfig& config, Diagnostics& diagnostics);
 

@@ -78,6 +78,7 @@ void body(Sink& sink, const Service& service) {
     map(sink, "spec", [&] {
       text(sink, "clusterIP", service.cluster_ip);
       text(sink, "externalTrafficPolicy", service.external_traffic_policy);
+      texts(sink, "ipFamilies", service.ip_families);
       text(sink, "loadBalancerIP", service.load_balancer_ip);
       sink.plain_key("ports");
       sink.begin_list();

@@ -78,6 +78,7 @@ struct Service {
   std::string type;
   std::string cluster_ip;
   std::string external_traffic_policy;
+  std::vector<std::string> ip_families;
   std::string load_balancer_ip;
   std::optional<bool> publish_not_ready_addresses;
   std::vector<ServicePort> ports;

@@ -106,7 +106,8 @@ constexpr DeltaRow kRows[] = {
     {"D22", "StatefulSet|Deployment", "spec/replicas", "defaults to two controllers, three segment stores and four bookies",
      "one bookie failure stops all writes if the number of bookies equals the ledger ensemble size", kProcesses, "0.1"},
     {"D23", "Deployment", "spec/strategy|spec/progressDeadlineSeconds|spec/revisionHistoryLimit",
-     "starts a new controller before stopping an old one, allows 30 minutes for a rollout, and keeps three old revisions",
+     "starts a new controller before stopping an old one unless they have required anti-affinity, allows 30 minutes for a rollout, and "
+     "keeps three old revisions",
      "a controller becomes ready only when the segment stores are serving, and a rollback needs the old revisions", kTried, "0.1"},
     {"D24", "PodDisruptionBudget", "spec/maxUnavailable|spec/unhealthyPodEvictionPolicy",
      "allows one pod to be evicted at a time by default, and never zero; unhealthy controllers and segment stores, which store no data, "
@@ -174,6 +175,14 @@ constexpr DeltaRow kRows[] = {
      "makes a rollout wait after each restarted server becomes ready; for bookies and segment stores, this requires Kubernetes 1.34 or "
      "later",
      "a server is ready before its clients have reconnected and before it has taken over its share of the work", kApi, "0.1"},
+    {"D42", "ConfigMap",
+     "data/BK_journalMaxSizeMB|data/BK_journalMaxBackups|data/BK_logSizeLimit|data/BK_gcWaitTime|data/BK_minorCompactionInterval|data/"
+     "BK_majorCompactionInterval|data/BK_compactionRateByEntries|data/BK_diskCheckInterval|data/BK_isForceGCAllowWhenNoSpace",
+     "derives the sizes of journal files, entry logs and ledgers from the bookies' volumes, and frees their space within seconds",
+     "with BookKeeper's defaults, sustained writes fill a 10Gi journal volume and stop the bookie", kProcesses, "0.1"},
+    {"D43", "StatefulSet", "spec/template/spec/containers/*/command",
+     "frees a full journal volume before a bookie starts, and stops a bookie or segment store whose data is unknown to ZooKeeper",
+     "a new cluster on another cluster's long-term storage acknowledges writes that it cannot serve after a restart", kProcesses, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

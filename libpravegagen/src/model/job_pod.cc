@@ -136,12 +136,17 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   return Value::map({{"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
 }
 
-void add_job_metadata(const Value& metadata, Value& job_template) {
+void add_job_metadata(const Value& metadata, JobRole role, Value& job_template) {
   // Istio ignores this annotation if the pod also has the label.
   if (at(metadata, {"annotations", kIstioInjectKey}) == Value("true")) {
     object_at(object_at(job_template, "metadata"), "labels").erase(kIstioInjectKey);
   }
   for (const Member& kind : members(metadata)) {
+    if (kind.key == "resources") {
+      // A copy of a server runs with that server's heap size, so it keeps the server's resources.
+      if (role == JobRole::client) object_at(job_template, "spec").find("containers")->items().front().set(kind.key, kind.value);
+      continue;
+    }
     for (const Member& entry : members(kind.value)) {
       if (kind.key == "labels" && std::ranges::count(kJobIdentityLabels, entry.key) > 0) continue;
       object_at(object_at(job_template, "metadata"), kind.key).set(entry.key, entry.value);

@@ -17,6 +17,6 @@ enum class JobRole : std::uint8_t {
 [[nodiscard]] Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels);
 
 // Adds Platform::job_metadata to the result of job_pod.
-void add_job_metadata(const Value& metadata, Value& job_template);
+void add_job_metadata(const Value& metadata, JobRole role, Value& job_template);
 
 }  // namespace pvg

@@ -80,6 +80,17 @@ Value spread(std::string_view topology_key, Binding binding, const Value& select
 Value spread_over_hosts(Binding binding, const Value& selector) { return spread(kHostLabel, binding, selector); }
 Value spread_over_zones(Binding binding, const Value& selector) { return spread(kZoneLabel, binding, selector); }
 
-Binding zone_binding(const Platform& platform) { return platform.zones.empty() ? Binding::should : Binding::must; }
+Value spread_data_over_zones(const Platform& platform, const Value& selector) {
+  if (platform.zones.empty()) return spread_over_zones(Binding::should, selector);
+  Value out = spread_over_zones(Binding::must, selector);
+  if (platform.min_domains) out.set("minDomains", *platform.min_domains);
+  return out;
+}
+
+bool is_apart(const Value& affinity, const Value& labels, std::string_view topology_key) {
+  return std::ranges::any_of(items(at(affinity, {"podAntiAffinity", kRequiredRules})), [&](const Value& term) {
+    return term.text_at("topologyKey") == topology_key && selects(at(term, "labelSelector"), labels);
+  });
+}
 
 }  // namespace pvg::placement

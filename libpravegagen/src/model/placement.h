@@ -38,7 +38,11 @@ enum class Binding : std::uint8_t { must, should };
 [[nodiscard]] Value spread_over_hosts(Binding binding, const Value& selector);
 [[nodiscard]] Value spread_over_zones(Binding binding, const Value& selector);
 
-// Zones bind data-bearing pods only when they are declared: nodes without a zone label would take no pod.
-[[nodiscard]] Binding zone_binding(const Platform& platform);
+// Returns the zone constraint for pods with data. It is required only if zones are declared, because it excludes nodes without a zone
+// label.
+[[nodiscard]] Value spread_data_over_zones(const Platform& platform, const Value& selector);
+
+// Whether required anti-affinity allows only one pod with these labels in each domain of the topology key.
+[[nodiscard]] bool is_apart(const Value& affinity, const Value& labels, std::string_view topology_key);
 
 }  // namespace pvg::placement

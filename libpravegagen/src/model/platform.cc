@@ -1,5 +1,6 @@
 #include "model/platform.h"
 
+#include "schema/pass_through.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -85,6 +86,8 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
   platform.common_annotations = spec.common_annotations.value_or(TextMap{});
   platform.nodes = spec.nodes;
   platform.zones = spec.zones.value_or(TextList{});
+  platform.min_domains = spec.min_domains;
+  platform.ip_families = spec.ip_families.value_or(TextList{});
   if (spec.images) {
     platform.registry = spec.images->registry.value_or("");
     // The API server takes each name once.
@@ -100,6 +103,9 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
   if (spec.jobs) {
     platform.job_metadata =
         Value::map({{"annotations", metadata_value(spec.jobs->pod_annotations)}, {"labels", metadata_value(spec.jobs->pod_labels)}});
+    if (spec.jobs->resources)
+      platform.job_metadata.set("resources",
+                                normalise_pass_through(*spec.jobs->resources, "ResourceRequirements", PassThroughAge::current));
   }
   platform.tool = tool_of(spec.tool.value_or(""));
   if (spec.autoscaling) {

@@ -65,13 +65,15 @@ struct Platform {
   TextMap common_annotations;
   std::optional<std::int32_t> nodes;
   TextList zones;
+  std::optional<std::int32_t> min_domains;
+  TextList ip_families;
   std::string registry;
   TextList pull_secrets;
   TextMap digests;
   PodSecurity pod_security = PodSecurity::restricted;
   bool fixed_users = true;  // pods name the ids that they run with
   bool read_only_root = false;
-  Value job_metadata;  // The labels and annotations for the pods of Jobs, or null.
+  Value job_metadata;  // The labels, annotations and resources for the pods of Jobs, or null.
   std::string controller_priority;
   std::string segment_store_priority;
   std::string bookie_priority;

@@ -53,6 +53,23 @@ std::string secrets_in_lines(const std::vector<SecretProperty>& properties) {
 
 }  // namespace
 
+std::string bookie_start(bool is_apache) {
+  constexpr std::string_view kBefore =
+#include "shell/bookie-before-start.sh.inc"
+      ;
+  constexpr std::string_view kApache =
+#include "shell/apache-bookie-start.sh.inc"
+      ;
+  return concat({kBefore, is_apache ? kApache : "exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie\n"});
+}
+
+std::string segment_store_start() {
+  constexpr std::string_view kScript =
+#include "shell/segment-store-start.sh.inc"
+      ;
+  return std::string(kScript);
+}
+
 std::string stop() { return std::string(kStop); }
 
 // Every call has a time limit, since zu waits three minutes for a connection; the last one ends within 50 s. Server and hook

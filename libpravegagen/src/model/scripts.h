@@ -22,6 +22,16 @@ inline constexpr std::string_view kZookeeperStart = "/usr/local/bin/zookeeperSta
 // it leaves the member out for good. So it outlives the kubelet's patience, one at a time, and its trace goes to no pipe that may close.
 inline constexpr std::string_view kZookeeperReady = "flock -n /data setsid zookeeperReady.sh 2>/dev/null";
 
+// The exit code of a bookie or segment store that does not start, because ZooKeeper has no record of the data on its volumes.
+inline constexpr std::int64_t kUnknownDataExitCode = 78;
+
+// The bookie's command, for bash. For Apache's image, it also replaces the entry point. It then uses the same variables, directories and
+// bookie ID as the entry point of Pravega's image, so that it can continue with that image's volumes.
+[[nodiscard]] std::string bookie_start(bool is_apache);
+
+// The command of a segment store whose long-term storage is a file system. It does not start on the files of another cluster.
+[[nodiscard]] std::string segment_store_start();
+
 // Any container's preStop: ends what its start script runs or waits in. For every shell.
 [[nodiscard]] std::string stop();
 

@@ -10,6 +10,7 @@
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "graph/images.h"
+#include "plan/bookie_repair.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/guard_permits.h"
@@ -104,12 +105,11 @@ class GroupPlanner {
     }
     const bool expands = has_more_directories(group) || continues_expansion(group, state_);
     if (expands) allow_expansion(group, first);
-    for (const Change& workload : group.workloads) {
-      Stage stage = std::move(first);
-      first = Stage();
-      first.component = component_text(group.component);
-      add_workload(group, workload, std::move(stage));
-    }
+    Stage empty;
+    empty.component = first.component;
+    has_repair_ = add_bookie_repair(group, state_, first);
+    if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
+    for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
     if (expands) forbid_expansion(group);
   }
 
@@ -222,7 +222,8 @@ class GroupPlanner {
       state_.out.stages.push_back(std::move(stage));
       return;
     }
-    const WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
+    WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
+    what.pods = what.pods || is_held_for_repair(change);
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
     // An interrupted plan can leave its permit annotation behind. The removal ends with an exact update, which resets the annotations.
@@ -241,12 +242,13 @@ class GroupPlanner {
     const ComparedObject& after = *change.after;
     stage.title = change_title(group_title(group.component, *group.origin), what, is_stepwise);
     if (what.pods) stage.risk = std::max(stage.risk, Risk::rolling);
+    if (what.pods) note_only_pod(after, what.replicas_before.value_or(0), state_, stage);
     const bool is_away = what.recreate && after.kind != "StatefulSet";  // whose pods stay
     if ((what.shrinks() && !is_stepwise) || is_away) stage.risk = std::max(stage.risk, Risk::disruptive);
     // Servers whose number counts go back as they came: by a plan of their own.
     const bool is_resized = what.scales() && (group.component == Component::zookeeper || group.component == Component::bookie);
     const bool is_other_bookkeeper = names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
-    const bool has_way_back = !what.recreate && !is_resized && !is_other_bookkeeper;
+    const bool has_way_back = !has_repair_ && !is_held_for_repair(change) && !what.recreate && !is_resized && !is_other_bookkeeper;
     if (is_other_bookkeeper) {
       stage.notes.push_back(
           "This stage cannot be rolled back: the previous image cannot start a bookie that has run with the new image. If a bookie does "
@@ -302,7 +304,7 @@ class GroupPlanner {
     const auto checksum = [](const ComparedObject* set) {
       return at(set->tree, {"spec", "template", "metadata", "annotations"}).text_at("pravegagen.io/checksum");
     };
-    const bool updates_config = &change == &group.workloads.front() &&
+    const bool updates_config = !has_repair_ && &change == &group.workloads.front() &&
                                 std::ranges::any_of(group.supports, [](const Change& one) { return one.after->kind == "ConfigMap"; });
     const bool has_new_config = !updates_config && checksum(change.before) != checksum(change.after);
     gate_rollout(*change.after, has_new_config ? *change.after : *change.before, *what.replicas_before, state_, stage);
@@ -406,6 +408,7 @@ class GroupPlanner {
   }
 
   RolloutState& state_;
+  bool has_repair_ = false;  // A repair stage has already applied the supporting objects.
 };
 
 }  // namespace

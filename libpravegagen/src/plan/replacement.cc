@@ -6,11 +6,13 @@
 #include <vector>
 
 #include "compare/workload_change.h"
+#include "model/scripts.h"
 #include "plan/kubectl.h"
 #include "plan/server_jobs.h"
 #include "plan/server_settings.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
+#include "status/server_report.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -123,6 +125,11 @@ class Replacement {
     return true;
   }
 
+  [[nodiscard]] bool lacks_metadata() const {
+    const ComparedObject* pod = pod_.live_pod(live_);
+    return pod != nullptr && !pod_.is_ready(live_) && at(last_server_exit(pod->tree), "exitCode") == Value(scripts::kUnknownDataExitCode);
+  }
+
   bool add_blocker(Stages& stages) const {
     const auto block = [&](std::string message, std::string hint) {
       stages.blockers.push_back({Risk::forbidden, Code::last_replica, loss_.object, {}, std::move(message), std::move(hint)});
@@ -134,7 +141,18 @@ class Replacement {
                    is_bookie_ ? "empty its directories and delete the pod; when the pod is ready, run this command again"
                               : "delete the pod while the other members are ready");
     }
-    if (is_bookie_) return false;
+    if (is_bookie_) {
+      // The check Job would find no ledger of this bookie in an empty ZooKeeper, and so permit the deletion.
+      if (accepts_loss_ || !lacks_metadata()) return false;
+      stages.blockers.push_back(
+          {Risk::data_loss,
+           Code::last_replica,
+           loss_.object,
+           {},
+           "ZooKeeper has no record of the data on this bookie's volumes, so no check can show that other bookies have replicas of it",
+           "correct spec.zookeeperUri, or restore ZooKeeper's volumes from a backup"});
+      return true;
+    }
     const std::int64_t members = replicas_of(pod_.set).value_or(1);
     std::int64_t others = 0;
     for (std::int64_t i = 0; i < members; ++i) {

@@ -238,6 +238,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + kubectl::title_of(workload);
   stage.title += restart.reason;
   stage.risk = restart.risk;
+  note_only_pod(workload, current_replicas(workload, state), state, stage);
   for (const ComparedObject* certificate : restart.certificates) {
     if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));
   }

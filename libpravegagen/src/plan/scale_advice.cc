@@ -11,8 +11,6 @@ namespace {
 
 // What a drive of its own takes of a bookie's journal, as a number to begin with.
 constexpr std::int64_t kDrive = 200'000'000;
-// bookkeeper.ledger.size.max, where nothing else is set.
-constexpr std::string_view kLedger = "1Gi";
 
 std::int64_t divided_up(std::int64_t amount, std::int64_t by) { return (amount + by - 1) / by; }
 std::string text(std::int64_t number) { return std::to_string(number); }
@@ -80,7 +78,8 @@ std::optional<ScaleTarget> parse_scale_target(std::string_view text) {
   return out;
 }
 
-ScaleAdvice scale_advice(const survival::NamedStack& stack, std::int64_t containers, const ScaleTarget& target) {
+ScaleAdvice scale_advice(const survival::NamedStack& stack, std::int64_t containers, const ScaleTarget& target,
+                         effective::Capacity capacity) {
   ScaleAdvice out{stack.name, target_text(target), {}, {}};
   const ScaleFigure bookie = bookies(stack, target);
   const std::string pravega = "PravegaCluster/" + stack.name + ".spec.pravega.";
@@ -96,12 +95,17 @@ ScaleAdvice scale_advice(const survival::NamedStack& stack, std::int64_t contain
   if (member.wanted == 1) member.why = "two members would both be needed for quorum, so a second member adds no fault tolerance";
   if (!stack.zookeeper.empty()) member.field = "ZookeeperCluster/" + stack.zookeeper + ".spec.replicas";
   if (stack.stack.zookeeper) member.now = stack.stack.zookeeper->count;
-  const std::int64_t copies = std::min<std::int64_t>(stack.stack.ledgers.write_quorum, bookie.wanted);
   note_small(bookie.wanted, stack.stack.ledgers, out.notes);
-  out.notes.push_back("Each bookie needs at least " + text(divided_up(2 * containers * copies, bookie.wanted)) +
-                      "Gi for ledger storage, and the same amount for its journal (2 ledgers of " + std::string(kLedger) + " x " +
-                      text(containers) + " segment containers x " + text(copies) + (copies == 1 ? " replica / " : " replicas / ") +
-                      text(bookie.wanted) + (bookie.wanted == 1 ? " bookie)." : " bookies)."));
+  capacity.bookies = bookie.wanted;
+  if (const std::optional<std::int64_t> rate = capacity.write_rate()) {
+    out.notes.push_back(concat({"With ", text(bookie.wanted), bookie.wanted == 1 ? " bookie" : " bookies",
+                                ", the volumes sustain writes of ", effective::write_rate_text(*rate),
+                                *rate < target.bytes_per_second
+                                    ? ". That is below the target, so also increase the sizes in spec.storage of the BookkeeperCluster."
+                                    : "."}));
+  } else {
+    out.notes.emplace_back("To see which write rate the volumes sustain, add the BookkeeperCluster to the input.");
+  }
   out.figures = {bookie, store, controller, member};
   return out;
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "effective/capacity.h"
 #include "survival/survival_stack.h"
 #include "value/value.h"
 
@@ -37,7 +38,8 @@ struct ScaleAdvice {
 };
 
 // containers: segment containers of the cluster, whose number never changes.
-[[nodiscard]] ScaleAdvice scale_advice(const survival::NamedStack& stack, std::int64_t containers, const ScaleTarget& target);
+[[nodiscard]] ScaleAdvice scale_advice(const survival::NamedStack& stack, std::int64_t containers, const ScaleTarget& target,
+                                       effective::Capacity capacity = {});
 
 [[nodiscard]] std::string advice_text(const std::vector<ScaleAdvice>& advice);
 // {"clusters": [{"name", "target", "figures": [{"what", "field", "now", "wanted", "why"}], "notes"}]}

@@ -173,7 +173,7 @@ void add_job_metadata(const Value& metadata, Stages& stages) {
           // The size Job is a rendered object, so it has the metadata already, and an overlay may have changed it since.
           const bool is_rendered = at(manifest, {"metadata", "labels"}).find("app.kubernetes.io/name") != nullptr;
           Value* pod = manifest.text_at("kind") == "Job" && !is_rendered ? member_at(manifest, "spec.template") : nullptr;
-          if (pod != nullptr) add_job_metadata(metadata, *pod);
+          if (pod != nullptr) add_job_metadata(metadata, JobRole::server_copy, *pod);
         }
       }
     }

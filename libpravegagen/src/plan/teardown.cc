@@ -159,9 +159,8 @@ class TeardownPlanner {
       if (metadata.storage.empty()) continue;
       out_.notes.push_back(
           "The long-term data of \"" + metadata.cluster + "\" is in " + metadata.storage + ", which teardown does not change." +
-          (input_.delete_data
-               ? " Delete that data manually; otherwise a new cluster with the same name can fail when it finds the old data."
-               : ""));
+          (input_.delete_data ? " Delete that data manually; a new cluster in the same location can overwrite it and lose its own writes."
+                              : ""));
     }
   }
 
@@ -169,10 +168,10 @@ class TeardownPlanner {
     for (const ComparedObject& object : input_.objects) {
       const Value& nfs = at(object.tree, {"spec", "nfs"});
       if (object.kind == "PersistentVolume" && !nfs.is_null()) {
-        out_.notes.push_back(concat({"The long-term data in ", nfs.text_at("server"), ":", nfs.text_at("path"),
-                                     " remains on the NFS server after ", kubectl::title_of(object),
-                                     " is deleted. Delete that data manually; otherwise a new cluster with the same name can fail when it "
-                                     "finds the old data."}));
+        out_.notes.push_back(
+            concat({"The long-term data in ", nfs.text_at("server"), ":", nfs.text_at("path"), " remains on the NFS server after ",
+                    kubectl::title_of(object),
+                    " is deleted. Delete that data manually; a new cluster cannot use that directory until it is empty."}));
       }
       const Value& settings = at(object.tree, "data");
       if (object.node->component == Component::bookie && object.node->role == Role::config_map && keeps_bookie_metadata(settings)) {
@@ -236,7 +235,7 @@ ComparedObject metadata_job(const ClusterMetadata& metadata) {
                                 {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
   ComparedObject job = own_job(*metadata.neighbour, {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, JobRole::client,
                                                      std::move(container), Value::map({{"backoffLimit", std::int32_t{3}}})});
-  add_job_metadata(metadata.job_metadata, *member_at(job.tree, "spec.template"));
+  add_job_metadata(metadata.job_metadata, JobRole::client, *member_at(job.tree, "spec.template"));
   // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
   Value& pod = *member_at(job.tree, "spec.template.spec");
   if (at(pod, "securityContext").empty() && !metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);

@@ -111,7 +111,8 @@ void keep_heap_dump(TextList& jvm_options, WorkloadModel& workload) {
     return option.starts_with("-XX:HeapDumpPath=") || option == "-XX:-HeapDumpOnOutOfMemoryError";
   });
   if (decided) return;
-  jvm_options.push_back(concat({"-XX:HeapDumpPath=", kPath}));
+  // Java does not overwrite a file, so a fixed name limits the volume to one dump.
+  jvm_options.push_back(concat({"-XX:HeapDumpPath=", kPath, "/java.hprof"}));
   workload.scratch.push_back({"heap-dumps", std::string(kPath), "", ""});
 }
 

@@ -6,10 +6,10 @@
 
 #include "catalog/bookie_directories.h"
 #include "catalog/jvm_options.h"
-#include "model/apache_bookie.h"
 #include "model/checksum.h"
 #include "model/placement.h"
 #include "model/scripts.h"
+#include "resolve/derived_settings.h"
 #include "resolve/hardened.h"
 #include "resolve/hardened_metrics.h"
 #include "resolve/hardened_racks.h"
@@ -83,14 +83,14 @@ BookkeeperJvmOptions single_options(const BookkeeperClusterSpec& spec) {
   return jvm;
 }
 
-// The image asks for no heap dump, but the operator's users do.
-void keep_wanted_heap_dump(const BookkeeperJvmOptions& jvm, TextList& extra, WorkloadModel& workload) {
+// Adds the options that none of the four lists sets. The image writes a heap dump only if the user enables it.
+void add_derived_options(const BookkeeperJvmOptions& jvm, TextList& extra, WorkloadModel& workload) {
   TextList all = extra;
   for (const auto* list : {&jvm.memory_opts, &jvm.gc_opts, &jvm.gc_logging_opts}) all.insert(all.end(), (*list)->begin(), (*list)->end());
-  if (std::find(all.begin(), all.end(), "-XX:+HeapDumpOnOutOfMemoryError") == all.end()) return;
-  const std::size_t before = all.size();
-  hardened::keep_heap_dump(all, workload);
-  if (all.size() > before) extra.push_back(all.back());
+  const std::ptrdiff_t given = std::ssize(all);
+  if (std::ranges::count(all, "-XX:+HeapDumpOnOutOfMemoryError") > 0) hardened::keep_heap_dump(all, workload);
+  hardened::add_processor_count(workload, all);
+  extra.insert(extra.end(), all.begin() + given, all.end());
 }
 
 // The entry point of Pravega's image says this by itself; Apache's image has other directories in its environment.
@@ -111,7 +111,7 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   // bookie then exits, and the shell prints errors on every call.
   add_default_property("-Dvertx.cacheDirBase=/tmp/vertx", extra);
   if (is_apache_bookkeeper(spec)) add_default_property("-Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs", extra);
-  keep_wanted_heap_dump(jvm, extra, workload);
+  add_derived_options(jvm, extra, workload);
   extra.insert(extra.end(), std::make_move_iterator(tls_options.begin()), std::make_move_iterator(tls_options.end()));
   data.merge({
       {"BOOKIE_MEM_OPTS", join(memory::bookie_options(*jvm.memory_opts, plan), " ")},
@@ -133,6 +133,7 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   for (const auto& [key, value] : value_or_empty(spec.options)) {
     if (!steers_volumes(key)) data.set("BK_" + key, value);
   }
+  hardened::add_bookie_disk_settings(spec, extra, data);
   if (is_apache_bookkeeper(spec)) say_what_images_say(value_or_empty(spec.options), data);
   hardened::add_bookie_metrics(spec.metrics, data);
   if (hardened::is_rack_aware(resource)) hardened::add_bookie_topology(resource, data);
@@ -178,7 +179,7 @@ void harden_bookie_placement(const BookkeeperClusterSpec& spec, const Platform& 
   if (user.affinity.is_null()) {
     user.affinity = placement::apart_on_hosts(target, platform.has_nodes_for(workload.replicas));
   }
-  user.topology_spread_constraints = Value::list({placement::spread_over_zones(placement::zone_binding(platform), target)});
+  user.topology_spread_constraints = Value::list({placement::spread_data_over_zones(platform, target)});
   user.tolerations = hardened::pass_through(spec.tolerations, "[]Toleration");
 }
 
@@ -217,8 +218,8 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
   workload.termination_grace_period_seconds = kBookieGraceSeconds;
   workload.priority_class = platform.bookie_priority;
   workload.pod_annotations = value_or_empty(spec.annotations);
+  workload.command = {"bash", "-c", scripts::bookie_start(is_apache_bookkeeper(spec))};
   if (is_apache_bookkeeper(spec)) {
-    workload.command = {"bash", "-c", scripts::apache_bookie_start()};
     // The start writes it, and `bookkeeper shell` reads it, whoever calls that in the pod.
     workload.env.push_back({"BOOKIE_CONF", "/tmp/bookie.conf"});
   } else {

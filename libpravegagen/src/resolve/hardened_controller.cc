@@ -1,5 +1,6 @@
 // The controller in hardened mode.
 #include <algorithm>
+#include <array>
 
 #include "catalog/jvm_options.h"
 #include "model/autoscaling.h"
@@ -7,6 +8,7 @@
 #include "model/java_options.h"
 #include "model/placement.h"
 #include "program/address.h"
+#include "resolve/derived_settings.h"
 #include "resolve/hardened_metrics.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/hardened_tls.h"
@@ -103,6 +105,20 @@ void resolve_plugins(const PravegaSpec& pravega, ControllerModel& model) {
   model.plugins = std::move(plugins);
 }
 
+// With required anti-affinity, the additional pod of a rolling update may have no node. A single controller is stopped first only if that
+// is certain, because clients then have no controller.
+bool may_lack_room(const Platform& platform, const WorkloadModel& workload) {
+  const auto is_apart = [&](std::string_view key) {
+    return std::ranges::any_of(
+        std::array{&workload.pass_through.affinity, &at(workload.pod_patch, {"spec", "affinity"})}, [&](const Value* affinity) {
+          return placement::is_apart(*affinity, at(placement::label_selector(workload.labels.pod), "matchLabels"), key);
+        });
+  };
+  const bool are_several = (workload.autoscaler ? workload.autoscaler->max : workload.replicas) > 1;
+  return ((are_several || platform.nodes == 1) && is_apart(placement::kHostLabel)) ||
+         ((are_several || platform.nodes == 1 || platform.zones.size() == 1) && is_apart(placement::kZoneLabel));
+}
+
 }  // namespace
 
 ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const ConfigModel& logging,
@@ -126,7 +142,8 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   const memory::Plan plan = memory::plan(memory::kController, memory::sizes_in(jvm), memory::limit_in(resources));
   keep_heap_dump(jvm, workload);
   workload.pass_through.resources = memory::resources(resources, plan, "250m", "1");
-  TextMap options_of_server = properties(pravega);
+  add_processor_count(workload, jvm);
+  TextMap options_of_server = properties(pravega, PropertyReader::segment_store);
   resolve_security(resource, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
@@ -149,7 +166,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   model.progress_deadline_seconds = 1800;
   model.revision_history_limit = 3;
   model.max_surge = 1;
-  model.max_unavailable = 0;
+  model.max_unavailable = may_lack_room(platform, workload) ? 1 : 0;
   return model;
 }
 

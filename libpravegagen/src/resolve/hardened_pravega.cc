@@ -1,5 +1,6 @@
 #include "resolve/hardened_pravega.h"
 
+#include <algorithm>
 #include <array>
 #include "resources/ports.h"
 
@@ -66,11 +67,12 @@ TextMap config_data(const PravegaResource& resource, std::string_view wait_for) 
   };
 }
 
-TextMap properties(const PravegaSpec& pravega) {
+TextMap properties(const PravegaSpec& pravega, PropertyReader other_server) {
   constexpr std::array<std::string_view, 3> kSteering = {"hostPathVolumeMounts", "emptyDirVolumeMounts", "configMapVolumeMounts"};
-  TextMap out = value_or_empty(pravega.options);
-  for (const std::string_view key : kSteering) {
-    if (const auto option = out.find(key); option != out.end()) out.erase(option);
+  TextMap out;
+  for (const auto& [key, value] : value_or_empty(pravega.options)) {
+    const FoundProperty found = find_property(Product::pravega, key);
+    if (std::ranges::count(kSteering, key) == 0 && (!found || found.property->reader != other_server)) out.set(key, value);
   }
   out.set("logback.configurationFile", concat({kLoggingPath, "/", kLoggingFile}));
   return out;

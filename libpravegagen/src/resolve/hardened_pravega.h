@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/properties.h"
 #include "resolve/hardened.h"
 
 namespace pvg::hardened {
@@ -26,8 +27,9 @@ inline constexpr std::string_view kLoggingFile = "logback.xml";
 // What the start scripts of both servers are told, who wait for the given addresses first.
 [[nodiscard]] TextMap config_data(const PravegaResource& resource, std::string_view wait_for);
 
-// The options that are properties of the servers: not those that only steer volumes.
-[[nodiscard]] TextMap properties(const PravegaSpec& pravega);
+// Returns the options that are properties of one server. It omits those that only the other server reads, so that a change to them does
+// not restart this one.
+[[nodiscard]] TextMap properties(const PravegaSpec& pravega, PropertyReader other_server);
 
 [[nodiscard]] ImageModel pravega_image_on(const PravegaClusterSpec& spec, const Platform& platform);
 

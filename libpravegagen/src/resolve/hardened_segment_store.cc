@@ -8,6 +8,7 @@
 #include "model/ledgers.h"
 #include "model/placement.h"
 #include "program/address.h"
+#include "resolve/derived_settings.h"
 #include "resolve/hardened_metrics.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/hardened_racks.h"
@@ -29,7 +30,6 @@ constexpr std::int64_t kSegmentStoreGraceSeconds = 120;
 // A ready segment store has no segment containers yet. The controller waits 10 seconds before it reassigns them (SegmentMonitorLeader),
 // and the segment store reads the assignment every 10 seconds (ZKSegmentContainerMonitor).
 constexpr std::int32_t kSegmentStoreRejoinSeconds = 20;
-constexpr std::string_view kCacheOption = "pravegaservice.cache.size.max";
 
 ComponentLabels segment_store_labels(const PravegaResource& resource, const Platform& platform) {
   const TextMap selector = {{"app", "pravega-cluster"}, {"component", "pravega-segmentstore"}, {"pravega_cluster", resource.name}};
@@ -50,8 +50,6 @@ std::string wait_for(const PravegaResource& resource, const PravegaLinks& links)
 TextMap segment_store_data(const PravegaResource& resource, const PravegaLinks& links, const memory::Plan& plan, const TextList& jvm,
                            TextMap options) {
   options.emplace(kSegmentStorePortOption, std::to_string(kDefaultSegmentStorePort));
-  // Half of the direct memory is cache; the rest is for what is on its way.
-  options.emplace(kCacheOption, std::to_string(plan.direct / 2));
   TextMap data = config_data(resource, wait_for(resource, links));
   data.set("CONTROLLER_URL", controller_url(resource));
   data.set("JAVA_OPTS", start_script_text(java_options(resource.name, memory::with_sizes(jvm, plan, memory::kSegmentStore), {&options})));
@@ -142,12 +140,14 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   const memory::Plan plan = memory::plan(memory::kSegmentStore, memory::sizes_in(jvm), memory::limit_in(resources));
   keep_heap_dump(jvm, workload);
   workload.pass_through.resources = memory::resources(resources, plan, "1", "2");
-  TextMap options_of_server = properties(pravega);
+  add_processor_count(workload, jvm);
+  TextMap options_of_server = properties(pravega, PropertyReader::controller);
   for (const auto& [name, value] : value_or_empty(value_or_empty(value_or_empty(pravega.longterm_storage).custom).options)) {
     // The JVM would take the later one in the alphabet of two.
     const auto other = option(options_of_server, name);
     if (!other || value > *other) options_of_server.set(name, value);
   }
+  add_segment_store_settings(pravega, links.bookkeeper, workload, plan.direct, options_of_server);
   resolve_security(resource, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
   resolve_object_store(resource, model, options_of_server);

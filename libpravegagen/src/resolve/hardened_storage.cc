@@ -206,6 +206,9 @@ void resolve_long_term_storage(const PravegaResource& resource, const Platform& 
   } else {
     resolve_filesystem(resource, value_or_empty(storage.filesystem), platform, model);
   }
+  // The check is part of the command, because an init container does not run again when the server restarts.
+  if (option(model.config.data, "TIER2_STORAGE") == "FILESYSTEM")
+    model.workload.command = {"sh", "-c", scripts::segment_store_start(), "start"};
 }
 
 }  // namespace pvg::hardened

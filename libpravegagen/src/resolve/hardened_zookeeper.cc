@@ -8,6 +8,7 @@
 #include "model/zookeeper_config.h"
 #include "model/zookeeper_ports.h"
 #include "resolve/certificate_restart.h"
+#include "resolve/derived_settings.h"
 #include "resolve/hardened.h"
 #include "resolve/hardened_tls.h"
 #include "resolve/pod_parts.h"
@@ -80,7 +81,7 @@ void harden_zookeeper_placement(const ZookeeperPodPolicy& pod, const Platform& p
   }
   user.topology_spread_constraints = hardened::pass_through(pod.topology_spread_constraints, "[]TopologySpreadConstraint");
   if (user.topology_spread_constraints.is_null()) {
-    user.topology_spread_constraints = Value::list({placement::spread_over_zones(placement::zone_binding(platform), target)});
+    user.topology_spread_constraints = Value::list({placement::spread_data_over_zones(platform, target)});
   }
   user.tolerations = hardened::pass_through(pod.tolerations, "[]Toleration");
   for (const auto& [key, value] : value_or_empty(pod.node_selector)) user.node_selector.set(key, value);
@@ -220,14 +221,16 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   rolling.set("env.sh", zookeeper_env_sh(ports, environment));
   model.workload.pod_annotations = value_or_empty(value_or_empty(resource.spec.pod).annotations);
   model.workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
-  std::string_view logging_option;
+  TextList jvm_options = {""};  // The empty item makes the joined text start with a space.
+  hardened::add_processor_count(model.workload, jvm_options);
   if (!is_official_zookeeper(resource.spec) && may_use_logback(value_or_empty(resource.spec.image))) {
     // Some start scripts copy these two files and fail without them. Others do not put them on the class path.
     model.config.data.set("logback.xml", zookeeper_logback("INFO"));
     model.config.data.set("logback-quiet.xml", zookeeper_logback("ERROR"));
-    logging_option = " -Dlogback.configurationFile=/conf/logback.xml";
+    jvm_options.emplace_back("-Dlogback.configurationFile=/conf/logback.xml");
   }
-  model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_moved() + zookeeper_before_start(logging_option));
+  model.config.data.set("env.sh",
+                        model.config.data.at("env.sh") + scripts::zookeeper_moved() + zookeeper_before_start(join(jvm_options, " ")));
   model.config.data.set("pre-stop.sh", scripts::zookeeper_pre_stop(is_official_zookeeper(resource.spec)));
 }
 

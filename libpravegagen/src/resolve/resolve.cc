@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "resolve/derived_settings.h"
 #include "resolve/hardened.h"
 #include "resolve/network.h"
 #include "resolve/pod_parts.h"
@@ -82,6 +83,7 @@ Model resolve_hardened(const Program& program, const Links& links, const Platfor
     annotate_account(pod.service_account_annotations, model.zookeeper[i].workload);
   }
   list_disposable_volumes(model);
+  hardened::size_init_containers(model);
   if (platform.network_policies) resolve_network(program, links, platform, model);
   model.monitoring = resolve_monitoring(program, links, platform, model);
   return model;

@@ -68,6 +68,7 @@ struct PriorityClassesConfig {
 struct JobsConfig {
   std::optional<TextMap> pod_labels;
   std::optional<TextMap> pod_annotations;
+  std::optional<Value> resources;
 };
 
 // What must survive: a number of losses of each kind.
@@ -105,6 +106,8 @@ struct RenderConfigSpec {
   std::optional<bool> owner_references;
   std::optional<std::int32_t> nodes;
   std::optional<TextList> zones;
+  std::optional<std::int32_t> min_domains;
+  std::optional<TextList> ip_families;
   std::optional<ImagesConfig> images;
   std::optional<std::string> pod_security;
   std::optional<bool> fixed_users;

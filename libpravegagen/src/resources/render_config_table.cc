@@ -159,8 +159,13 @@ const Table& table_of<JobsConfig>() {
       field<&JobsConfig::pod_annotations>(
           "podAnnotations", {.doc = "Annotations added to the pods of all Jobs. They take precedence over the annotations that a Job "
                                     "inherits from its component, and over the default `linkerd.io/inject: disabled`."}),
+      field<&JobsConfig::resources>(
+          "resources",
+          {.doc = "Requests and limits of the ZooKeeper size Job, the metadata removal Job, the stream check and the Helm test. They "
+                  "replace the defaults, and need at least 512Mi of memory. The other Jobs use the resources of their server.",
+           .kubernetes = "ResourceRequirements"}),
   };
-  static constexpr Table kTable{"Jobs", kFields, "Metadata for the pods of Jobs."};
+  static constexpr Table kTable{"Jobs", kFields, "Settings for the pods of Jobs."};
   return kTable;
 }
 
@@ -198,24 +203,27 @@ const Table& table_of<AssertConfig>() {
 template <>
 const Table& table_of<LintWaiver>() {
   static constexpr Field kFields[] = {
-      field<&LintWaiver::check>("check", {.doc = "ID of the lint rule whose findings are waived.",
-                                          .choices = "L01|L02|L03|L04|L05|L06|L07|L08|L09|L10|L11|L12|L13|L14|L15|L16|L17",
-                                          .required = true}),
-      field<&LintWaiver::object>("object", {.doc = "Object to which the waiver applies, as `Kind/name`, such as `StatefulSet/zk`. If it is "
-                                                   "unset, the waiver applies to all objects."}),
+      field<&LintWaiver::check>(
+          "check",
+          {.doc = "ID of the waived lint rule, such as `L15`, or code of the waived warning, such as `PVG1515`. Errors cannot be waived.",
+           .required = true}),
+      field<&LintWaiver::object>("object", {.doc = "Object to which the waiver applies, as `Kind/name`. For a lint rule, this is a "
+                                                   "rendered object such as `StatefulSet/zk`. For a warning, it is a custom resource such "
+                                                   "as `PravegaCluster/pravega`. If it is unset, the waiver applies to all objects."}),
       field<&LintWaiver::reason>("reason", {.doc = "Explanation of why the waived finding is acceptable.", .required = true}),
   };
-  static constexpr Table kTable{"LintWaiver", kFields, "A waiver that suppresses findings of `pravegagen lint`."};
+  static constexpr Table kTable{"LintWaiver", kFields, "A waiver that suppresses a lint finding or a warning."};
   return kTable;
 }
 
 template <>
 const Table& table_of<LintConfig>() {
   static constexpr Field kFields[] = {
-      field<&LintConfig::waivers>("waivers",
-                                  {.doc = "Lint findings that you accept. A waived finding does not make `pravegagen lint` fail."}),
+      field<&LintConfig::waivers>(
+          "waivers",
+          {.doc = "Lint findings and warnings that you accept. They are not printed, and they fail neither `lint` nor `--strict`."}),
   };
-  static constexpr Table kTable{"Lint", kFields, "Settings for `pravegagen lint`."};
+  static constexpr Table kTable{"Lint", kFields, "Waivers for lint findings and warnings."};
   return kTable;
 }
 
@@ -270,6 +278,15 @@ const Table& table_of<RenderConfigSpec>() {
           "zones", {.doc = "Availability zones of the nodes, as values of the label `topology.kubernetes.io/zone`. By default, the bookies "
                            "and ZooKeeper servers prefer to spread across zones. Setting this field makes that spread a requirement.\n"
                            "In operator mode it does not change the manifests."}),
+      field<&RenderConfigSpec::min_domains>(
+          "minDomains", {.doc = "`minDomains` of the required zone spread of the bookies and ZooKeeper servers. While fewer zones have an "
+                                "eligible node, each zone runs at most one pod, and the others stay Pending. Requires `zones`.\n"
+                                "Ignored in operator mode.",
+                         .min = 1}),
+      field<&RenderConfigSpec::ip_families>("ipFamilies",
+                                            {.doc = "`ipFamilies` of all Services. The servers use only IPv4, so the only value is "
+                                                    "`[IPv4]`. Set it in a dual-stack cluster whose primary family is IPv6.\n"
+                                                    "Ignored in operator mode."}),
       field<&RenderConfigSpec::images>("images", {.doc = "Registry mirror, pull secrets and digests for the container images.\n"
                                                          "Ignored in operator mode."}),
       field<&RenderConfigSpec::pod_security>(
@@ -291,7 +308,7 @@ const Table& table_of<RenderConfigSpec>() {
                   "containers, Jobs and your own containers, unless a container sets `securityContext.readOnlyRootFilesystem: false`.\n"
                   "Ignored in operator mode.",
            .hardened_default = "false"}),
-      field<&RenderConfigSpec::jobs>("jobs", {.doc = "Labels and annotations for the pods of all Jobs: the ZooKeeper size Job, the Jobs "
+      field<&RenderConfigSpec::jobs>("jobs", {.doc = "Settings for the pods of Jobs: the ZooKeeper size Job, the Jobs "
                                                      "that plans run, the stream check and the Helm test."}),
       field<&RenderConfigSpec::network_policy>(
           "networkPolicy",

@@ -2,7 +2,6 @@
 #include "schema/pass_through_type.h"
 
 #include <algorithm>
-#include <cmath>
 #include <string>
 #include <string_view>
 
@@ -171,38 +170,6 @@ void check_path_option(const PravegaResource& pravega, const BookkeeperResource&
                              : "set this option to " + std::string(kImageLedgerPath));
 }
 
-// Each container writes ledgers of the largest size, and the next before the one before it is let go.
-void check_volume(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, const std::optional<Value>& claim,
-                  PathMaker path, Reporter& reporter) {
-  constexpr std::int64_t kLedger = std::int64_t{1} << 30;
-  constexpr std::int64_t kCopies = 3;
-  if (!claim) return;
-  const std::optional<Quantity> size = quantity_of(storage_request(*claim));
-  const std::int64_t bookies = std::max(1, bookies_of(bookkeeper, mode));
-  const TextMap& options = options_of(pravega);
-  const std::int64_t containers = segment_containers(value_or_empty(pravega.spec.pravega));
-  const std::int64_t copies = number_in(options, "bookkeeper.write.quorum.size", kCopies);
-  const std::int64_t ledger = number_in(options, "bookkeeper.ledger.size.max", kLedger);
-  // In floating point, since these numbers are the user's.
-  const double least =
-      2.0 * static_cast<double>(ledger) * static_cast<double>(containers) * static_cast<double>(copies) / static_cast<double>(bookies);
-  if (!size || static_cast<double>(size->value()) >= least) return;
-  reporter.warning(Code::small_volume, *bookkeeper.document, path() / "resources" / "requests" / "storage",
-                   "this volume (" + size->text() + ") can fill up and make the bookie read-only; each bookie needs an estimated " +
-                       std::to_string(static_cast<std::int64_t>(std::ceil(least / static_cast<double>(kGibi)))) + "Gi (2 full ledgers x " +
-                       std::to_string(containers) + " segment containers x " + std::to_string(copies) + " replicas / " +
-                       std::to_string(bookies) + " bookies)",
-                   "request at least the estimated size before the volume is created");
-}
-
-void check_volumes(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, Reporter& reporter) {
-  const BookkeeperStorage& storage = value_or_empty(bookkeeper.spec.storage);
-  check_volume(pravega, bookkeeper, mode, storage.ledger_volume_claim_template,
-               &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::ledger_volume_claim_template>, reporter);
-  check_volume(pravega, bookkeeper, mode, storage.journal_volume_claim_template,
-               &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::journal_volume_claim_template>, reporter);
-}
-
 // Without a script of the user's, the servers take the last number of an address for the rack.
 void check_rack_script(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Reporter& reporter) {
   const TextMap& options = options_of(pravega);
@@ -221,7 +188,6 @@ void check_pair(const PravegaResource& pravega, const PravegaLinks& links, const
   check_versions(pravega, bookkeeper, reporter);
   check_same_ensemble(pravega, links.zookeeper, bookkeeper, theirs.zookeeper, reporter);
   check_path_option(pravega, bookkeeper, mode, reporter);
-  check_volumes(pravega, bookkeeper, mode, reporter);
   check_rack_script(pravega, bookkeeper, reporter);
 }
 

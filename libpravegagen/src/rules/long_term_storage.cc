@@ -112,7 +112,8 @@ void storage(const PravegaResource& resource, DecodeContext& context) {
   if (sources > 1) {
     context.error(Code::storage_kinds, pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::filesystem>(),
                   "more than one volume source is set", "keep only one of persistentVolumeClaim, persistentVolumeClaimTemplate and nfs");
-  } else if (sources == 0) {
+  } else if (sources == 0 && (pravega_of(resource).longterm_storage || resource.live || !resource.document->renames.empty())) {
+    // A new cluster may rely on the default. The operators had another default, so their resources get the warning too.
     context.warning(
         Code::storage_kinds, pravega_path<&PravegaSpec::longterm_storage>(),
         "no long-term storage is set, so a 50Gi ReadWriteMany PersistentVolumeClaim is generated; the default StorageClass "

@@ -167,6 +167,10 @@ void check_storage_modes(const Program& program, const RunConfig& config, Diagno
 
 void check_network(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
   const NetworkPolicyConfig& network = value_or_empty(config.spec.network_policy);
+  if (config.spec.ip_families && *config.spec.ip_families != TextList{"IPv4"}) {
+    report(config, Severity::error, Code::not_in_enum, {"spec", "ipFamilies"},
+           "the servers use only IPv4, so this list must contain only that family", "set `ipFamilies: [IPv4]`", diagnostics);
+  }
   const FieldPath path = {"spec", "networkPolicy", "apiServer"};
   const TextList& addresses = value_or_empty(network.api_server);
   for (std::size_t i = 0; i < addresses.size(); ++i) {
@@ -305,6 +309,9 @@ void check_unused_settings(const RunConfig& config, Diagnostics& diagnostics) {
     report(config, Severity::warning, Code::ignored_value, std::move(path), message, hint, diagnostics);
   };
   const NetworkPolicyConfig& network = value_or_empty(config.spec.network_policy);
+  if (config.spec.min_domains && value_or_empty(config.spec.zones).empty()) {
+    warn({"spec", "minDomains"}, "this field has no effect, because spec.zones is not set", "list the zones of your nodes in spec.zones");
+  }
   if (!value_or_empty(network.api_server).empty() && !network.enabled) {
     warn({"spec", "networkPolicy", "apiServer"}, "this field has no effect, because no NetworkPolicies are generated",
          "also set `enabled: true`");
@@ -327,9 +334,20 @@ void check_unused_settings(const RunConfig& config, Diagnostics& diagnostics) {
 }  // namespace
 
 void check_ignored_platform(const RunConfig& config, Diagnostics& diagnostics) {
-  constexpr std::array<std::string_view, 12> kIgnored = {
-      "autoscaling", "certManager", "commonAnnotations", "commonLabels",    "fixedUsers",      "for",
-      "images",      "monitoring",  "networkPolicy",     "ownerReferences", "priorityClasses", "readOnlyRootFilesystem"};
+  constexpr std::array<std::string_view, 14> kIgnored = {"autoscaling",
+                                                         "certManager",
+                                                         "commonAnnotations",
+                                                         "commonLabels",
+                                                         "fixedUsers",
+                                                         "for",
+                                                         "images",
+                                                         "ipFamilies",
+                                                         "minDomains",
+                                                         "monitoring",
+                                                         "networkPolicy",
+                                                         "ownerReferences",
+                                                         "priorityClasses",
+                                                         "readOnlyRootFilesystem"};
   check_unused_in_both_modes(config, diagnostics);
   check_common_texts(config, Mode::operators, diagnostics);
   RenderConfigSpec spec = config.spec;

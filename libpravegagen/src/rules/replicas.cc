@@ -199,7 +199,8 @@ void retention_buckets(const PravegaResource& resource, DecodeContext& context) 
   if (option(options, "controller.retention.bucketCount")) return;
   const std::int64_t buckets = number_in(options, kOption, 1);
   const std::int64_t controllers = pravega.controller_replicas.value_or(2);
-  if (buckets >= controllers) return;
+  // With the default of two controllers and one bucket, the second controller is the standby for retention.
+  if (buckets >= controllers || (controllers <= 2 && !option(options, kOption))) return;
   context.warning(
       Code::idle_controllers, pravega_path<&PravegaSpec::options>() / kOption,
       "the retention bucket count is " + std::to_string(buckets) + ", so only " + std::to_string(buckets) + " of the " +

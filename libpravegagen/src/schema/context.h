@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "text/diagnostic.h"
+#include "value/diagnostic_at.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -60,7 +61,8 @@ class DecodeContext {
                std::move(message),
                std::move(hint),
                {},
-               secret});
+               secret,
+               resource_title(document_)});
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <map>
 #include <string_view>
 
+#include "effective/capacity.h"
 #include "resources/operator_values.h"
 #include "resources/spec_access.h"
 #include "schema/pass_through_type.h"
@@ -139,13 +140,18 @@ std::string demand_text(const Demand& demand) {
   for (const Containers& one : demand.containers) {
     line("segment containers",
          std::to_string(one.count) + " in PravegaCluster \"" + one.cluster + "\" (immutable; segment stores beyond this number are idle)");
+    if (one.write_rate)
+      line("sustained writes", effective::write_rate_text(*one.write_rate) + " fit on the bookies' volumes (disk speed is not considered)");
   }
   return out;
 }
 
 Value demand_value(const Demand& demand) {
   Value::List clusters;
-  for (const Containers& one : demand.containers) clusters.push_back(Value::map({{"name", one.cluster}, {"segmentContainers", one.count}}));
+  for (const Containers& one : demand.containers) {
+    clusters.push_back(Value::map({{"name", one.cluster}, {"segmentContainers", one.count}}));
+    if (one.write_rate) clusters.back().set("writeBytesPerSecond", *one.write_rate);
+  }
   return Value::map({{"cpu", Quantity::parse(std::to_string(demand.milli_cpu) + "m")->text()},
                      {"memory", Quantity::of_bytes(demand.memory).text()},
                      {"nodes", demand.nodes},

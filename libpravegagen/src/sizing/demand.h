@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ namespace pvg {
 struct Containers {
   std::string cluster;  // of Pravega
   std::int64_t count = 0;
+  std::optional<std::int64_t> write_rate = {};  // The bytes per second that the bookies' volumes sustain.
 };
 
 struct Demand {

@@ -29,11 +29,12 @@ $marks To describe a field, run "pravegagen explain KIND.spec.FIELD".
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
-$platform---
+$namespace$platform  ipFamilies: [IPv4]   # The servers do not support IPv6.
+---
 # $zookeeper_role
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
-metadata: {name: zookeeper}
+metadata: {name: $zookeeper_name}
 spec:
   image: {repository: $zookeeper_image, tag: $zookeeper_version}
   replicas: $members
@@ -55,7 +56,7 @@ constexpr std::string_view kStarterPravega = R"(  persistence: {spec: {resources
 # BookKeeper stores recent writes until Pravega has moved them to long-term storage.
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster
-metadata: {name: bookkeeper}
+metadata: {name: $bookkeeper_name}
 spec:
   image: {imageSpec: {repository: $bookkeeper_image, pullPolicy: IfNotPresent}}
   version: $bookkeeper_version   # The image tag.
@@ -69,7 +70,7 @@ $bookie_java  storage:   # Each volume uses the default StorageClass unless you 
 # Controllers manage streams. Segment stores serve reads and writes.
 apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
-metadata: {name: pravega}
+metadata: {name: $pravega_name}
 spec:
   version: $version   # The image tag.
   pravega:
@@ -89,7 +90,7 @@ $store_java    options:
       bookkeeper.ensemble.size: "$copies"
       bookkeeper.write.quorum.size: "$copies"
       bookkeeper.ack.quorum.size: "$acknowledged"
-    # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
+$ledger_size    # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
     longtermStorage:
 $storage)";
 
@@ -104,6 +105,9 @@ constexpr std::string_view kShared = R"(
           # FILL IN: a StorageClass that supports ReadWriteMany (NFS, CephFS, a cloud file share), unless the default StorageClass does.
           # storageClassName: shared
 )";
+
+constexpr std::string_view kLargeLedgers =
+    "      bookkeeper.ledger.size.max: \"1073741824\"   # Large ledgers need large volumes, but segment stores restart faster.\n";
 
 constexpr SizeRow kSizeRows[] = {
     {"about",
@@ -138,6 +142,7 @@ constexpr SizeRow kSizeRows[] = {
     {"buckets", {"4", "8", "8"}},
     {"copies", {"1", "2", "3"}},
     {"acknowledged", {"1", "2", "2"}},
+    {"ledger_size", {"", kLargeLedgers, kLargeLedgers}},
     {"long_term", {"10Gi", "100Gi", "1Ti"}},
     {"long_term_access",
      {"\n          accessModes: [ReadWriteOnce]   # ReadWriteOnce is enough for a single segment store.\n", kShared, kShared}},
@@ -239,6 +244,7 @@ void spread(const std::vector<std::string_view>& zones, std::size_t bookies_in_e
   words.set("platform",
             "  zones: " + list +
                 "   # The values of the node label topology.kubernetes.io/zone.\n"
+                "  minDomains: 3   # A ZooKeeper member waits for a node in a third zone instead of sharing a zone.\n"
                 "  assert: {survives: {zones: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n");
   words.set("racks", "  rackAwareness: {zones: " + list + "}   # The replicas of an entry are stored in different zones.\n");
   words.set("bookies", std::to_string(zones.size() * bookies_in_each));
@@ -270,6 +276,26 @@ void check_zones(const StarterChoice& choice, Diagnostics& diagnostics) {
          diagnostics);
 }
 
+void check_starter_names(const StarterChoice& choice, Diagnostics& diagnostics) {
+  // The name of a StatefulSet has at most 52 characters, and the generated names add a component and a zone.
+  constexpr std::size_t kLongestName = 20;
+  if (!choice.name.empty() && (dns_label_problem(choice.name) || choice.name.front() < 'a' || choice.name.size() > kLongestName)) {
+    refuse(quoted(choice.name) + " is not a valid name",
+           "use at most 20 lowercase letters, digits and inner hyphens, starting with a letter", diagnostics);
+  }
+  if (const auto problem = choice.namespace_.empty() ? std::nullopt : dns_label_problem(choice.namespace_)) {
+    refuse("the namespace " + quoted(choice.namespace_) + " " + *problem, "use lowercase letters, digits and inner hyphens", diagnostics);
+  }
+}
+
+void set_starter_names(const StarterChoice& choice, Words& words) {
+  words.set("namespace", choice.namespace_.empty() ? "" : "  namespace: " + yaml_string(choice.namespace_) + "\n");
+  for (const std::string part : {"zookeeper", "bookkeeper", "pravega"}) {
+    const bool is_main = part == "pravega" || part == choice.only;
+    words.set(part + "_name", choice.name.empty() ? part : yaml_string(std::string(choice.name) + (is_main ? "" : "-" + part)));
+  }
+}
+
 }  // namespace
 
 std::string starter(const StarterChoice& choice, Diagnostics& diagnostics) {
@@ -286,14 +312,17 @@ std::string starter(const StarterChoice& choice, Diagnostics& diagnostics) {
     refuse("a standalone ZooKeeper ensemble has no long-term storage", "omit the storage type", diagnostics);
   }
   if (!choice.zones.empty()) check_zones(choice, diagnostics);
+  check_starter_names(choice, diagnostics);
   if (diagnostics.has_errors()) return {};
   const auto index = static_cast<std::size_t>(size - kSizes.begin());
   Words words = words_of(index, choice.only.empty() ? storage->text : "");
+  set_starter_names(choice, words);
   if (!choice.zones.empty()) spread(choice.zones, index, words);
   if (choice.only.empty()) return words.filled(kStarterHead) + words.filled(kStarterPravega);
   words.set("about", "$about_zookeeper");
   words.set("sharing", "");
-  words.set("zookeeper_role", "Clients in the same namespace connect to zookeeper-client:2181.");
+  words.set("zookeeper_role",
+            "Clients in the same namespace connect to " + std::string(choice.name.empty() ? "zookeeper" : choice.name) + "-client:2181.");
   words.set("log_claim", "dataLogVolumeClaimTemplate: {resources: {requests: {storage: $member_volume}}}");
   return words.filled(kStarterHead) + words.filled(kStarterZookeeper);
 }

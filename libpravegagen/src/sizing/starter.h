@@ -15,6 +15,8 @@ struct StarterChoice {
   std::string_view storage;             // "claim", "nfs", "s3", "azure", "gcp" or "hdfs"; empty means "claim"
   std::vector<std::string_view> zones;  // of the nodes; none: it is not known, or there is one
   std::string_view only = {};           // "zookeeper" for a standalone ensemble; empty for a Pravega deployment
+  std::string_view name = {};           // Of the PravegaCluster or the standalone ensemble. The other resources use it as a prefix.
+  std::string_view namespace_ = {};
 };
 
 // Empty when there is an error.

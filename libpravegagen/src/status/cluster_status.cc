@@ -31,6 +31,7 @@ std::string listed(std::vector<std::string> names) {
 struct Members {
   std::vector<const ObservedObject*> objects;
   std::vector<const ExpectedWorkload*> expected;
+  std::vector<Finding> shared;  // Findings that concern both a BookkeeperCluster and the PravegaCluster that uses it.
 };
 
 class Judge {
@@ -48,6 +49,7 @@ class Judge {
       }
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
+    out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
     if (out_.components.empty())
       find(title_of(out_.cluster.kind, out_.cluster.name),
            {Weight::waits, "NotThere", "no StatefulSet or Deployment was found for this cluster"});
@@ -225,6 +227,44 @@ class Judge {
 using Key = std::tuple<std::string, std::string, std::string>;
 Key key_of(const ClusterName& cluster) { return {cluster.kind, cluster.namespace_, cluster.name}; }
 
+// Returns how many of these bookies a ledger of the client needs, or 0 if the client is not known to use them.
+std::int64_t needed_bookies(const Members& client, const ClusterName& bookkeeper, std::string_view service) {
+  for (const ObservedObject* object : client.objects) {
+    const std::string_view host = split(object->bookie_address, ':').front();
+    if (!host.empty() && std::ranges::count(split(host, '.'), service) > 0) return object->ensemble_size;
+  }
+  const auto expected = std::ranges::find(client.expected, bookkeeper.name, &ExpectedWorkload::bookkeeper);
+  return expected == client.expected.end() ? 0 : (*expected)->ensemble_size;
+}
+
+// A read-only bookie is a ready pod, but a segment container cannot create a ledger on it.
+void check_writable_bookies(Members& bookies, std::map<Key, Members>& clusters) {
+  const auto health = std::ranges::find_if(bookies.objects, [](const ObservedObject* object) { return object->data.has_value(); });
+  if (health == bookies.objects.end()) return;
+  const ClusterName& name = (*health)->cluster;
+  std::int64_t writable = -std::ssize((*health)->data->read_only_bookies);
+  std::string_view service;
+  for (const ObservedObject* object : bookies.objects) {
+    if (!object->workload) continue;
+    writable += object->workload->wanted;
+    service = object->service;
+  }
+  const auto finding = [&](std::int64_t needed) {
+    return Finding{
+        title_of(name.kind, name.name),
+        {Weight::blocks, "TooFewWritableBookies",
+         concat({"writable bookies: ", std::to_string(std::max<std::int64_t>(writable, 0)), ", but a ledger needs ", std::to_string(needed),
+                 "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"})}};
+  };
+  std::int64_t most = 1;
+  for (auto& [key, client] : clusters) {
+    const std::int64_t needed = std::get<1>(key) == name.namespace_ ? needed_bookies(client, name, service) : 0;
+    if (needed > 0 && writable < needed) client.shared.push_back(finding(needed));
+    most = std::max(most, needed);
+  }
+  if (writable < most) bookies.shared.push_back(finding(most));
+}
+
 }  // namespace
 
 std::vector<ClusterStatus> cluster_statuses(const ObservedObjects& objects, const std::vector<ExpectedWorkload>& expected) {
@@ -237,6 +277,7 @@ std::vector<ClusterStatus> cluster_statuses(const ObservedObjects& objects, cons
     const auto found = clusters.find(key_of(object.cluster));
     if (found != clusters.end()) found->second.objects.push_back(&object);
   }
+  for (auto& entry : clusters) check_writable_bookies(entry.second, clusters);
   std::vector<ClusterStatus> out;
   out.reserve(clusters.size());
   for (const auto& [key, members] : clusters) {

@@ -23,6 +23,9 @@ struct ExpectedWorkload {
   std::string kind;
   std::string name;
   std::optional<std::int64_t> replicas;  // none: an autoscaler's
+  // Segment stores only: their BookkeeperCluster, if it is in the input, and how many bookies a ledger needs.
+  std::string bookkeeper = {};
+  std::int64_t ensemble_size = 0;
 };
 
 struct ComponentStatus {

@@ -8,13 +8,15 @@
 #include "compare/workload_change.h"
 #include "program/documents.h"
 #include "resources/object_names.h"
+#include "status/server_report.h"
 
 namespace pvg {
 
 namespace {
 
 constexpr std::string_view kIfVolumeLost = "If the volume or its node is permanently lost";
-constexpr std::string_view kIfDataInvalid = "If the log shows an invalid cookie or damaged data files";
+constexpr std::string_view kIfDataInvalid =
+    "If the log shows an invalid cookie or damaged data files, no volume is full, and ZooKeeper has its data";
 
 std::string_view text_at(const Value& root, std::string_view path) {
   const Value* value = member_at(root, path);
@@ -237,7 +239,16 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   pod.version = version_of(tree);
   pod.is_ready = is(condition(tree, "Ready"), "True");
   pod.is_going = is_going;
+  if (!pod.is_ready && !is_going) observe_last_exit(tree, out);
   out.pod = std::move(pod);
+  for_each_item(tree, "spec.volumes", [&](const Value& volume) {
+    if (volume.find("persistentVolumeClaim") == nullptr) return;
+    for_each_item(tree, "spec.containers", [&](const Value& container) {
+      for (const Value& mount : items(at(container, "volumeMounts"))) {
+        if (mount.text_at("name") == volume.text_at("name")) out.claim_mounts.emplace(mount.text_at("mountPath"), mount.text_at("name"));
+      }
+    });
+  });
 }
 
 std::vector<Trouble> claim_troubles(const Value& tree) {
@@ -325,6 +336,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
   const Value& tree = object.tree;
   if (is_workload(object)) {
     out.workload = workload_of(object);
+    out.service = text_at(tree, "spec.serviceName");
     out.troubles = workload_troubles(tree);
   } else if (object.kind == "Pod") {
     observe_pod(tree, out);

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -67,7 +69,12 @@ struct ObservedObject {
   std::optional<ObservedWorkload> workload;
   std::optional<ObservedPod> pod;
   std::optional<DataHealth> data;
-  std::string unbound_uid;  // The UID of a PVC that waits for a volume.
+  std::string unbound_uid;                                       // The UID of a PVC that waits for a volume.
+  std::map<std::string, std::string, std::less<>> claim_mounts;  // The names of a pod's persistent volumes, by mount path.
+  std::string service;                                           // The headless Service of a StatefulSet.
+  // A segment store reports the address of its bookies, and how many of them a ledger needs.
+  std::string bookie_address;
+  std::int64_t ensemble_size = 0;
 };
 
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.

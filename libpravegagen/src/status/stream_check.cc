@@ -59,7 +59,7 @@ Value stream_check_job(const StreamCheck& check) {
   Value job =
       own_job(*check.controller, {check.cluster, "-stream-check", "stream-check", JobRole::client, std::move(container), std::move(spec)})
           .tree;
-  add_job_metadata(check.job_metadata, *member_at(job, "spec.template"));
+  add_job_metadata(check.job_metadata, JobRole::client, *member_at(job, "spec.template"));
   return job;
 }
 

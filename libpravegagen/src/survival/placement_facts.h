@@ -2,7 +2,9 @@
 // the template as it is rendered, the user's own affinity and partial template included.
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <vector>
 
 #include "value/value.h"
 
@@ -12,10 +14,13 @@ struct PlacementFacts {
   bool apart_on_hosts = false;   // no two pods on one node
   bool even_over_hosts = false;  // as many on each node, but for one
   bool even_over_zones = false;
-  std::string zone;  // the only zone that the pods run in; empty: any
+  std::string zone;              // the only zone that the pods run in; empty: any
+  bool apart_in_zones = false;   // Each zone runs at most one pod.
+  std::int32_t zones = 0;        // The number of zones that the node selector and node affinity allow.
+  std::int64_t min_domains = 1;  // Of the even spread over zones.
 };
 
 // A PodTemplateSpec as a value.
-[[nodiscard]] PlacementFacts placement_facts(const Value& pod_template);
+[[nodiscard]] PlacementFacts placement_facts(const Value& pod_template, const std::vector<std::string>& declared_zones = {});
 
 }  // namespace pvg::survival

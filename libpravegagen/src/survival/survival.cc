@@ -167,10 +167,13 @@ Row judge(const Stack& stack, Lost lost, std::int32_t number) {
     row.data_when_gone = ensemble.remembers;
     return row;
   }
-  const Answer stores =
-      count_stateless(stack.segment_stores, damage.stores, Rule::segment_stores, damage.elsewhere, damage.stores > 0 ? told : silent);
-  const Answer controllers =
-      count_stateless(stack.controllers, damage.controllers, Rule::controllers, damage.elsewhere, damage.controllers > 0 ? told : silent);
+  const auto can_move = [&](const Pods& pods) {
+    return damage.elsewhere && (row.lost != Lost::zone || pods.allowed_zones == 0 || pods.allowed_zones > row.count);
+  };
+  const Answer stores = count_stateless(stack.segment_stores, damage.stores, Rule::segment_stores, can_move(stack.segment_stores),
+                                        damage.stores > 0 ? told : silent);
+  const Answer controllers = count_stateless(stack.controllers, damage.controllers, Rule::controllers, can_move(stack.controllers),
+                                             damage.controllers > 0 ? told : silent);
   row.take_over = worst(worst(worst(ledgers.new_ones, ledgers.recovered), ensemble.works), worst(stores, controllers));
   row.writes = worst(worst(ledgers.new_ones, ensemble.works), worst(stores, controllers));
   row.reads = worst(worst(ledgers.readable, ensemble.works), worst(stores, controllers));
@@ -217,6 +220,7 @@ std::vector<std::int32_t> spread_evenly(std::int32_t count, std::int32_t places)
 }
 
 Pods scaled(const Pods& pods, std::int32_t count, const std::optional<std::int32_t>& nodes) {
+  if (pods.one_per_zone && !pods.zones.empty()) count = std::min(count, static_cast<std::int32_t>(pods.zones.size()));
   Pods out = pods;
   out.count = count;
   if (!pods.zones.empty()) out.zones = spread_evenly(count, static_cast<std::int32_t>(pods.zones.size()));

@@ -18,6 +18,8 @@ struct Pods {
   std::int32_t count = 0;
   std::int32_t per_node = 0;        // the most that the placement lets onto one node
   std::vector<std::int32_t> zones;  // how many are in each zone; empty: nothing keeps them from being in one
+  bool one_per_zone = false;        // Additional replicas cannot be scheduled.
+  std::int32_t allowed_zones = 0;   // The number of zones in which the pods may run, or 0 if that is unknown.
 };
 
 struct Stack {

@@ -99,7 +99,14 @@ std::string more_pods(const Promise& promise, Rule rule, std::optional<Pods> Sta
 }
 
 // When no number of pods helps.
-std::string apart_hint(const Promise& promise, const Pods& pods, std::string_view noun) {
+std::string apart_hint(const Promise& promise, const Stack& stack, const Pods& pods, std::string_view noun) {
+  if (pods.allowed_zones > 0 && pods.allowed_zones < stack.zones && (promise.lost == Lost::zone || pods.one_per_zone)) {
+    return concat({"allow more zones in the node selector or node affinity of the ", noun});
+  }
+  if (pods.one_per_zone && !pods.zones.empty()) {
+    return concat(
+        {"add a zone, or let several ", noun, " share a zone: use the topologyKey kubernetes.io/hostname in their pod anti-affinity"});
+  }
   if (promise.lost == Lost::zone && pods.zones.empty()) {
     return "list the zones in spec.zones of the RenderConfig, so that the " + std::string(noun) + " are spread across them";
   }
@@ -112,18 +119,18 @@ std::string apart_hint(const Promise& promise, const Pods& pods, std::string_vie
 
 std::string bookies_hint(const Promise& promise, Rule rule, Stack& stack) {
   std::string out = more_pods(promise, rule, &Stack::bookies, stack.bookies->count + 1, 1, "BookkeeperCluster", stack);
-  return out.empty() ? apart_hint(promise, *stack.bookies, "bookies") : out;
+  return out.empty() ? apart_hint(promise, stack, *stack.bookies, "bookies") : out;
 }
 
 std::string members_hint(const Promise& promise, Rule rule, Stack& stack) {
   const std::int32_t from = stack.zookeeper->count / 2 * 2 + 1;
   std::string out = more_pods(promise, rule, &Stack::zookeeper, from, 2, "ZookeeperCluster", stack);
   if (!out.empty()) return out;
-  if (promise.lost == Lost::zone && !stack.zookeeper->zones.empty()) {
+  if (promise.lost == Lost::zone && !stack.zookeeper->zones.empty() && stack.zookeeper->allowed_zones >= stack.zones) {
     return "list at least " + std::to_string(2 * promise.count + 1) +
            " zones in spec.zones of the RenderConfig and run a ZooKeeper member in each, so that a quorum remains";
   }
-  return apart_hint(promise, *stack.zookeeper, "ZooKeeper members");
+  return apart_hint(promise, stack, *stack.zookeeper, "ZooKeeper members");
 }
 
 // More copies help as long as not all bookies go.
@@ -140,7 +147,7 @@ std::string copies_hint(const Promise& promise, Rule rule, Stack& stack) {
   const bool place = promise.lost == Lost::zone || promise.lost == Lost::node;
   if (!quorum || (place && *quorum > stack.bookies->count)) {
     stack.ledgers = before;
-    return apart_hint(promise, *stack.bookies, "bookies");
+    return apart_hint(promise, stack, *stack.bookies, "bookies");
   }
   std::string names = "bookkeeper.ack.quorum.size";
   if (stack.ledgers.ensemble > before.ensemble) {

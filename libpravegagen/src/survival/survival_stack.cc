@@ -31,20 +31,23 @@ Workloads workloads_by_resource(const Graph& graph) {
 }
 
 // The workload's object, which holds the user's partial template too.
-Set set_of(const WorkloadModel& workload, Component component, const Workloads& workloads) {
+Set set_of(const WorkloadModel& workload, Component component, const Workloads& workloads, const Platform& platform) {
   const auto [begin, end] = workloads.equal_range(workload.origin);
   for (auto at = begin; at != end; ++at) {
     const Node& node = *at->second;
     if (node.component != component || kube::metadata(node.object).name != workload.name) continue;
     // An overlay may have written another number than the resource has.
-    const auto count_in = [&](const std::optional<std::int32_t>& written) {
-      return node.overlaid.is_null() ? fewest_replicas(workload) : written.value_or(fewest_replicas(workload));
+    const auto scheduled = [&](const std::optional<std::int32_t>& written, const kube::PodTemplate& pod) {
+      Set out{node.overlaid.is_null() ? fewest_replicas(workload) : written.value_or(fewest_replicas(workload)),
+              placement_facts(pod_template_of(pod), platform.zones)};
+      if (out.placement.apart_in_zones && out.placement.zones > 0) out.count = std::min(out.count, out.placement.zones);
+      return out;
     };
     if (const auto* set = std::get_if<kube::StatefulSet>(&node.object)) {
-      return {count_in(set->replicas), placement_facts(pod_template_of(set->pod))};
+      return scheduled(set->replicas, set->pod);
     }
     if (const auto* deployment = std::get_if<kube::Deployment>(&node.object)) {
-      return {count_in(deployment->replicas), placement_facts(pod_template_of(deployment->pod))};
+      return scheduled(deployment->replicas, deployment->pod);
     }
   }
   return {};
@@ -65,10 +68,10 @@ bool are_apart(const Sets& sets) {
   return all(sets, [](const Set& set) { return set.placement.apart_on_hosts; });
 }
 
-// How many are in each zone: sets that are bound to one each, or one set that is spread over the declared ones.
-std::vector<std::int32_t> zones_of(const Sets& sets, std::int32_t declared) {
-  if (sets.size() == 1 && sets.front().placement.even_over_zones && declared > 0) {
-    return spread_evenly(sets.front().count, declared);
+// How many are in each zone: sets that are bound to one each, or one set that is spread over the zones that it may use.
+std::vector<std::int32_t> zones_of(const Sets& sets) {
+  if (sets.size() == 1 && sets.front().placement.even_over_zones && sets.front().placement.zones > 0) {
+    return spread_evenly(sets.front().count, sets.front().placement.zones);
   }
   if (!all(sets, [](const Set& set) { return !set.placement.zone.empty(); })) return {};
   std::vector<std::string> names;
@@ -86,10 +89,12 @@ std::vector<std::int32_t> zones_of(const Sets& sets, std::int32_t declared) {
 }
 
 // An even spread says something only when the number of nodes is known, at least from below.
-Pods pods_of(const Sets& sets, std::int32_t zones, std::int32_t nodes) {
+Pods pods_of(const Sets& sets, std::int32_t nodes) {
   Pods out;
   out.count = count_of(sets);
-  out.zones = zones_of(sets, zones);
+  out.zones = zones_of(sets);
+  out.one_per_zone = all(sets, [](const Set& set) { return set.placement.apart_in_zones; });
+  if (sets.size() == 1) out.allowed_zones = sets.front().placement.zones;
   out.per_node = out.count;
   if (!out.zones.empty()) out.per_node = *std::max_element(out.zones.begin(), out.zones.end());
   if (are_apart(sets)) out.per_node = std::min(out.count, 1);
@@ -121,11 +126,11 @@ Stack stack_of(const Platform& platform, const Parts& parts) {
   const std::int32_t nodes = nodes_of(platform, parts);
   out.nodes = platform.nodes;
   out.zones = declared;
-  out.segment_stores = pods_of(parts.segment_stores, declared, nodes);
-  out.controllers = pods_of(parts.controllers, declared, nodes);
-  if (!parts.zookeeper.empty()) out.zookeeper = pods_of(parts.zookeeper, declared, nodes);
+  out.segment_stores = pods_of(parts.segment_stores, nodes);
+  out.controllers = pods_of(parts.controllers, nodes);
+  if (!parts.zookeeper.empty()) out.zookeeper = pods_of(parts.zookeeper, nodes);
   if (parts.bookies.empty()) return out;
-  out.bookies = pods_of(parts.bookies, declared, nodes);
+  out.bookies = pods_of(parts.bookies, nodes);
   out.racks_known = parts.bookies.size() > 1 && !out.bookies->zones.empty();
   if (out.racks_known) out.zones = std::max(declared, static_cast<std::int32_t>(out.bookies->zones.size()));
   return out;
@@ -144,18 +149,19 @@ std::vector<NamedStack> stacks_of(const Program& program, const Links& links, co
     const PravegaLinks& linked = links.pravega[i];
     NamedStack named{program.pravega[i].name, program.pravega[i].namespace_, "", "", {}};
     Parts parts;
-    parts.segment_stores.push_back(set_of(pravega.segment_store.workload, Component::segment_store, workloads));
-    parts.controllers.push_back(set_of(pravega.controller.workload, Component::controller, workloads));
+    parts.segment_stores.push_back(set_of(pravega.segment_store.workload, Component::segment_store, workloads, platform));
+    parts.controllers.push_back(set_of(pravega.controller.workload, Component::controller, workloads, platform));
     if (linked.bookkeeper != nullptr) {
       named.bookkeeper = linked.bookkeeper->name;
       const auto [begin, end] = sets_of_bookies.equal_range(linked.bookkeeper->document);
-      for (auto set = begin; set != end; ++set) parts.bookies.push_back(set_of(set->second->workload, Component::bookie, workloads));
+      for (auto set = begin; set != end; ++set)
+        parts.bookies.push_back(set_of(set->second->workload, Component::bookie, workloads, platform));
     }
     const ZookeeperModel* zookeeper = nullptr;
     if (linked.zookeeper != nullptr) {
       named.zookeeper = linked.zookeeper->name;
       zookeeper = &model.zookeeper[static_cast<std::size_t>(linked.zookeeper - program.zookeeper.data())];
-      parts.zookeeper.push_back(set_of(zookeeper->workload, Component::zookeeper, workloads));
+      parts.zookeeper.push_back(set_of(zookeeper->workload, Component::zookeeper, workloads, platform));
     }
     named.stack = stack_of(platform, parts);
     named.stack.ledgers = pravega.segment_store.ledgers;
@@ -174,7 +180,7 @@ std::vector<NamedStack> standalone_ensembles(const Program& program, const Links
     const auto uses_it = [&](const auto& linked) { return linked.zookeeper == &resource; };
     if (std::ranges::any_of(links.bookkeeper, uses_it) || std::ranges::any_of(links.pravega, uses_it)) continue;
     Parts parts;
-    parts.zookeeper.push_back(set_of(model.zookeeper[i].workload, Component::zookeeper, workloads));
+    parts.zookeeper.push_back(set_of(model.zookeeper[i].workload, Component::zookeeper, workloads, platform));
     Stack stack = stack_of(platform, parts);
     stack.is_standalone = true;
     stack.lasting_zookeeper = model.zookeeper[i].claim.has_value();

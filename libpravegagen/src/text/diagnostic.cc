@@ -47,6 +47,14 @@ void Diagnostics::sort() {
       static_cast<std::size_t>(std::count_if(all_.begin(), all_.end(), [](const Diagnostic& d) { return d.severity == Severity::error; }));
 }
 
+void Diagnostics::drop_waived() {
+  for (const WarningWaiver& waiver : waivers_) {
+    std::erase_if(all_, [&](const Diagnostic& one) {
+      return one.severity == Severity::warning && one.code == waiver.code && (waiver.resource.empty() || waiver.resource == one.resource);
+    });
+  }
+}
+
 void Diagnostics::escalate() {
   for (Diagnostic& d : all_) d.severity = Severity::error;
   errors_ = all_.size();

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "text/field_path.h"
@@ -58,7 +59,14 @@ struct Diagnostic {
   std::string message;               // one sentence, lower case, shows the offending value
   std::string hint;                  // how to mend it; may be empty
   std::vector<Related> related;
-  bool secret = false;  // the source line holds a secret: an excerpt masks it
+  bool secret = false;        // the source line holds a secret: an excerpt masks it
+  std::string resource = {};  // The document that contains the location, as "Kind/name".
+};
+
+// Acknowledges the warnings with one code, in one resource or (if that is empty) in all.
+struct WarningWaiver {
+  Code code;
+  std::string resource;
 };
 
 class Diagnostics {
@@ -72,11 +80,15 @@ class Diagnostics {
 
   // By source, then place, then code; equal ones are dropped.
   void sort();
+  void waive(WarningWaiver waiver) { waivers_.push_back(std::move(waiver)); }
+  // Removes the warnings that a waiver matches. It never removes an error.
+  void drop_waived();
   // Turns every warning into an error (--strict).
   void escalate();
 
  private:
   std::vector<Diagnostic> all_;
+  std::vector<WarningWaiver> waivers_;
   std::size_t errors_ = 0;
 };
 

@@ -8,6 +8,9 @@
 
 namespace pvg {
 
+// Returns "Kind/name".
+[[nodiscard]] std::string resource_title(const Document& document);
+
 // The place is that of the path's deepest part that is there.
 [[nodiscard, gnu::cold]] Diagnostic diagnostic_at(const Document& document, Severity severity, Code code, FieldPath path,
                                                   std::string message, std::string hint = {});

@@ -100,8 +100,7 @@ def size_problems(tool, size, work):
     resources = run([tool, "jsonnet", work / "size.jsonnet"])
     report = run([tool, "validate", "-o", "json"], input=resources.stdout)
     for problem in json.loads(report.stdout)["diagnostics"]:
-        if problem["code"] != "PVG1504":
-            yield f"size {size}: {problem['code']}: {problem['path']}: {problem['message']}"
+        yield f"size {size}: {problem['code']}: {problem['path']}: {problem['message']}"
 
 
 def main():

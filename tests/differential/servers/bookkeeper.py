@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import functools
+import re
 
 from servers import Difference, Server, Settings
 
@@ -22,8 +23,14 @@ IMAGE = {
 # What is rendered for each bookie.
 RENDERED = {
     "autoRecoveryDaemonEnabled": "true",
+    "diskCheckInterval": "2000",
+    "gcWaitTime": "10000",
     "httpServerEnabled": "true",
     "httpServerPort": "8080",
+    "isForceGCAllowWhenNoSpace": "true",
+    "journalMaxBackups": "1",
+    "journalMaxSizeMB": "256",
+    "logSizeLimit": str(128 << 20),
     "lostBookieRecoveryDelay": "600",
     "useHostNameAsBookieID": "true",
 }
@@ -47,7 +54,15 @@ def document(memory: str, name: str, settings: Settings) -> object:
 
 
 def all_settings(settings: Settings) -> Settings:
-    return IMAGE | RENDERED | settings
+    out = IMAGE | RENDERED | settings
+
+    def number(key: str) -> int:
+        return int(out[key]) if re.fullmatch(r"\s*[-+]?\d+\s*", out[key]) else 0
+
+    out.setdefault("minorCompactionInterval", str(max(15, number("gcWaitTime") // 1000 + 1)))
+    longest = max(number("gcWaitTime") // 1000, number("minorCompactionInterval"))
+    out.setdefault("majorCompactionInterval", str(300 if longest < 300 else min(longest + 300, 2**63 - 1)))
+    return out
 
 
 def server(name: str, memory: str, heap: str, direct: str) -> Server:

@@ -13,6 +13,7 @@ GIVEN = {
     "controller.cluster.name": "streams",
     "controller.service.rest.listener.port": "10080",
     "controller.service.rpc.listener.port": "9090",
+    "durablelog.checkpoint.commit.count.min": "128",
     "filesystem.root": "/mnt/tier2",
     "pravegaservice.cache.size.max": str(2**30),
     "pravegaservice.clusterName": "streams",
@@ -52,7 +53,9 @@ def document(release: str, name: str, settings: Settings) -> object:
 
 
 def all_settings(settings: Settings) -> Settings:
-    return GIVEN | dict.fromkeys(COUNTS, "4") | with_counts(settings)
+    cache = {"pravegaservice.cache.size.max": str(2**30), "pravegaservice.cache.utilization.percent.max": "85",
+             "pravegaservice.cache.utilization.percent.target": "70"}
+    return GIVEN | ({} if cache.keys() & settings.keys() else cache) | dict.fromkeys(COUNTS, "4") | with_counts(settings)
 
 
 def server(release: str) -> Server:

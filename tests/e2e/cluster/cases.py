@@ -166,10 +166,11 @@ class Case:
     run: Callable[[Cluster, pathlib.Path], object]
     nodes: int = 4
     domain: str = "cluster.local"
+    memory_gib: int = 12
 
 
 def cases_of_modules() -> dict[str, Case]:
-    """Collects the dictionary CASES of each module in this directory. A value is a function, or a pair of a function and a node count."""
+    """Collects the dictionary CASES of each module in this directory. A value is a function, or a tuple of the fields of Case."""
     found: dict[str, Case] = {}
     for path in sorted(pathlib.Path(__file__).parent.glob("*.py")):
         if any(line.startswith("CASES") for line in path.read_text().splitlines()):
@@ -193,6 +194,7 @@ ALL = {
     "operators": Case(moves.from_operators, 2),
     "update": Case(functools.partial(moves.update, commit="eb6d549")),
     "update-69744f7": Case(functools.partial(moves.update, commit="69744f7")),
+    "update-06c057b4": Case(functools.partial(moves.update, commit="06c057b4", restarts_zookeeper=False)),
     "upgrades": Case(moves.upgrades, 1),
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),
@@ -204,4 +206,4 @@ ALL = {
 }
 # These cases are the first part of the gallery cases, so --all omits them.
 SHORT = {f"serves-{name}": Case(functools.partial(gallery.serves, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()}
-DEFAULT = ("readme", "tls")
+DEFAULT = ("readme", "tls", "load")

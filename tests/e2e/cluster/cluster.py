@@ -48,11 +48,11 @@ def path_of(name: str) -> str:
 class Cluster:
     """Ends with this process, however that ends: the kernel tells up.sh."""
 
-    def __init__(self, nodes: int, domain: str) -> None:
+    def __init__(self, nodes: int, domain: str, memory_gib: int = 12) -> None:
         self.nodes = [f"node-{number + 1}" for number in range(nodes)]
         self.domain = domain
         self._process = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", HERE / "up.sh", str(nodes)], stdout=subprocess.PIPE, text=True,
-                                         env={**os.environ, "CLUSTER_DOMAIN": domain})
+                                         env={"CLUSTER_MEMORY": str(memory_gib << 30), **os.environ, "CLUSTER_DOMAIN": domain})
         assert self._process.stdout
         print(self._process.stdout.readline().strip() or "no cluster", flush=True)
         self.state = pathlib.Path(self.inside("sh", "-c", "echo $HOME").strip())

@@ -75,7 +75,7 @@ def from_operators(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         owner.stack.serves()
 
 
-def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str) -> None:
+def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str, restarts_zookeeper: bool = True) -> None:
     """A plan updates the README's example, as a released commit rendered it, while a client writes. ZooKeeper keeps its quorum."""
     owner = Owner(cluster, pravegagen, {})
     owner.stack = Stack(cluster, "streams", "pv-pravega-controller")
@@ -92,7 +92,7 @@ def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str) -> None:
                          stderr=subprocess.DEVNULL)  # ends with the cluster
     owner.changes("updated", {})
     print(f"      {owner.stack.written} acknowledged events were read back", flush=True)
-    if set(counts.read_text().split(",")[:-1]) != {"2", "3"}:
+    if set(counts.read_text().split(",")[:-1]) != ({"2", "3"} if restarts_zookeeper else {"3"}):
         raise Failed(f"members of ZooKeeper are to restart one by one; ready were {counts.read_text()}")
 
 

@@ -41,7 +41,7 @@ def main() -> int:
     for name in cases.ALL if options.all else options.cases or cases.DEFAULT:
         print(f"== {name}", flush=True)
         case, began, result = known[name], time.monotonic(), "passed"
-        with contextlib.closing(Cluster(case.nodes, case.domain)) as cluster:
+        with contextlib.closing(Cluster(case.nodes, case.domain, case.memory_gib)) as cluster:
             try:
                 case.run(cluster, options.pravegagen.resolve())
             except Exception as failure:  # noqa: BLE001 - a bug in one case must not skip the others.

@@ -117,8 +117,8 @@ def server_layer(layer: Layer, image: Image, store: Store) -> None:
     layer.text("opt/classpath", store.classpath(image.profile))
     for jar in map(pathlib.Path, store.classpath(image.profile).split(":")):
         layer.copy(jar, str(jar))
-        if "bookkeeper" in image.files:
-            layer.link(f"opt/bookkeeper/lib/{jar.name}", str(jar))
+        for server in {"bookkeeper", "pravega"} & set(image.files):
+            layer.link(f"opt/{server}/lib/{jar.name}", str(jar))
     if image.profile in ("zookeeper", "bookkeeper"):
         layer.copy(store.classes / "zu.jar", "opt/libs/zu.jar")
     if image.profile == "bookkeeper":

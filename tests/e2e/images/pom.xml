@@ -157,6 +157,35 @@
     </profile>
     <profile>
       <id>pravega</id>
+      <!-- The build of Pravega 0.13 forces these versions. With mixed Netty versions, the segment store cannot load epoll. -->
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-bom</artifactId>
+            <version>4.1.86.Final</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+          <dependency>
+            <groupId>com.fasterxml.jackson</groupId>
+            <artifactId>jackson-bom</artifactId>
+            <version>2.14.1</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+          <dependency>
+            <groupId>org.apache.avro</groupId>
+            <artifactId>avro</artifactId>
+            <version>1.11.1</version>
+          </dependency>
+          <dependency>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+            <version>2.0</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
       <dependencies>
         <!-- Gradle, which makes the image, takes the highest version of a library that others ask for; Maven takes the
              nearest, which here lacks a class that logging in needs. -->

@@ -1,0 +1,15 @@
+// Updates crash-looping bookies before the others, because the new pod template can be their fix. For example, it frees a full journal
+// volume. The StatefulSet uses the OnDelete strategy meanwhile, so that Kubernetes does not stop a working bookie.
+#pragma once
+
+#include "plan/group_stages.h"
+
+namespace pvg {
+
+// Whether an earlier repair has updated the pod template, and the rolling update of the other bookies is still to come.
+[[nodiscard]] bool is_held_for_repair(const Change& workload);
+
+// Adds the repair of the group's StatefulSets to the stage. Returns false if no bookie needs it.
+bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& stage);
+
+}  // namespace pvg

@@ -1,0 +1,175 @@
+#include "resolve/derived_settings.h"
+
+#include <algorithm>
+#include <bit>
+#include <string>
+
+#include "catalog/bookie_directories.h"
+#include "catalog/compaction.h"
+#include "catalog/properties.h"
+#include "resources/object_names.h"
+#include "resources/operator_values.h"
+#include "resources/spec_access.h"
+#include "schema/pass_through_type.h"
+#include "text/trim.h"
+#include "value/quantity.h"
+
+namespace pvg::hardened {
+
+namespace {
+
+// Returns the requested size, up to the default size.
+std::int64_t counted_bytes(const std::optional<Value>& claim) {
+  constexpr std::int64_t kDefaultVolume = 10 * kGibi;
+  const std::optional<Quantity> size = claim ? quantity_of(storage_request(*claim)) : std::nullopt;
+  return size ? std::min(size->value(), kDefaultVolume) : kDefaultVolume;
+}
+
+// Rounds down to a power of two, so that most changes of a small volume leave the result unchanged.
+std::int64_t file_bytes(std::int64_t share, std::int64_t least_mebi, std::int64_t most_mebi) {
+  return static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(std::clamp(share / kMebi, least_mebi, most_mebi)))) * kMebi;
+}
+
+bool mentions_text(const Value& value, std::string_view text) {
+  if (value.is_string()) return value.string().find(text) != std::string::npos;
+  return std::ranges::any_of(items(value), [&](const Value& item) { return mentions_text(item, text); }) ||
+         std::ranges::any_of(members(value), [&](const Member& member) { return mentions_text(member.value, text); });
+}
+
+bool mentions_text(const TextList& options, std::string_view text) {
+  return std::ranges::any_of(options, [&](const std::string& one) { return one.find(text) != std::string::npos; });
+}
+
+// A generated JVM option would override the same option in a variable such as JAVA_TOOL_OPTIONS.
+bool sets_jvm_option(const WorkloadModel& workload, const TextList& jvm_options, std::string_view prefix) {
+  return mentions_text(jvm_options, prefix) || mentions_text(workload.pass_through.extra_env, prefix) ||
+         mentions_text(workload.pod_patch, prefix);
+}
+
+// Returns the server's CPU, memory and ephemeral storage after podTemplate is applied.
+Value server_resources(const WorkloadModel& workload) {
+  Value patch;
+  for (const Value& container : items(at(workload.pod_patch, {"spec", "containers"}))) {
+    if (std::ranges::count(names::kServerContainers, container.text_at("name")) > 0) patch = at(container, "resources");
+  }
+  Value out;
+  for (const std::string_view part : {"limits", "requests"}) {
+    Value amounts;
+    for (const std::string_view name : {"cpu", "ephemeral-storage", "memory"}) {
+      const Value* patched = at(patch, part).find(name);
+      const Value& amount = patched != nullptr ? *patched : at(workload.pass_through.resources, {part, name});
+      if (!amount.is_null()) amounts.set(name, amount);
+    }
+    if (!amounts.empty()) out.set(part, std::move(amounts));
+  }
+  return out;
+}
+
+// A container whose resources podTemplate sets keeps its small defaults. A limit from the user could be below the server's request.
+void inherit_resources(const WorkloadModel& workload, std::string_view name_prefix, Value& resources) {
+  for (const Value& container : items(at(workload.pod_patch, {"spec", "initContainers"}))) {
+    if (container.text_at("name").starts_with(name_prefix) && container.find("resources") != nullptr) return;
+  }
+  resources = server_resources(workload);
+}
+
+}  // namespace
+
+void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables) {
+  const bool reads_jvm_options = mentions_text(jvm_options, "-Dorg.apache.bookkeeper.conf.readsystemproperties");
+  const auto offer = [&](std::string_view key, const std::string& value) {
+    if (!reads_jvm_options || !mentions_text(jvm_options, concat({"-D", key, "="}))) variables.emplace(concat({"BK_", key}), value);
+  };
+  const BookkeeperStorage& storage = value_or_empty(spec.storage);
+  const std::int64_t journal = counted_bytes(storage.journal_volume_claim_template);
+  const std::int64_t journals =
+      storage.layout == "shared" ? std::ssize(directory_paths(kJournalDirectories, value_or_empty(spec.options))) : 1;
+  offer("journalMaxSizeMB", std::to_string(file_bytes(journal / 8 / journals, 16, 256) / kMebi));
+  offer("journalMaxBackups", "1");
+  // A bookie takes a checkpoint when it closes an entry log, so the journal must also hold one entry log.
+  offer("logSizeLimit",
+        std::to_string(file_bytes(std::min(journal / 8, counted_bytes(storage.ledger_volume_claim_template) / 16), 16, 128)));
+  // An idle segment container leaves a few entries in every entry log. Only compaction frees such a log.
+  offer("gcWaitTime", std::to_string(compaction::kGcMilliseconds));
+  if (variables.contains("BK_gcWaitTime")) {
+    const std::int64_t gc = number_in(variables, "BK_gcWaitTime", 0);
+    offer("minorCompactionInterval", std::to_string(compaction::minor_interval(gc)));
+    if (variables.contains("BK_minorCompactionInterval")) {
+      offer("majorCompactionInterval",
+            std::to_string(compaction::major_interval(gc, number_in(variables, "BK_minorCompactionInterval", 0))));
+    }
+  }
+  // Compaction blocks garbage collection, and the default rate would take minutes for a log of small entries.
+  if (!variables.contains("BK_compactionRate")) offer("compactionRateByEntries", "50000");
+  // A bookie must become read-only while compaction still has space, and must then keep compacting.
+  offer("diskCheckInterval", "2000");
+  offer("isForceGCAllowWhenNoSpace", "true");
+}
+
+void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper, const WorkloadModel& workload,
+                                std::int64_t direct_memory, TextMap& properties) {
+  const auto has_name = [&](std::string_view name) {
+    return properties.contains(name) ||
+           sets_jvm_option(workload, value_or_empty(pravega.segment_store_jvm_options), concat({"-D", name, "="}));
+  };
+  const auto is_given = [&](std::string_view key) {
+    return has_name(key) || std::ranges::any_of(aliases_of(*find_property(Product::pravega, key).property), has_name, &PropertyAlias::name);
+  };
+  const auto offer = [&](std::string_view key, std::int64_t value) {
+    if (!is_given(key)) properties.set(key, std::to_string(value));
+  };
+  const std::int64_t volume =
+      counted_bytes(bookkeeper == nullptr ? std::nullopt : value_or_empty(bookkeeper->spec.storage).ledger_volume_claim_template);
+  // Ledgers are as large as the volume permits, because each one lengthens the container's next start (SystemJournal scans its epoch).
+  const std::int64_t ledger = file_bytes(volume / 4 / std::max<std::int64_t>(segment_containers(pravega), 1), 32, 512);
+  offer("bookkeeper.ledger.size.max", ledger);
+  // A container keeps the writes since its last checkpoint on the bookies, and it cannot start unless they fit into the cache. By default,
+  // they can be 300 MiB.
+  const std::int64_t checkpoint = file_bytes(std::min(ledger / 4, direct_memory / 16), 32, 128);
+  offer("durablelog.checkpoint.commit.length.total", checkpoint);
+  offer("durablelog.checkpoint.commit.count.min", checkpoint / kMebi);
+  // Unacknowledged writes occupy direct memory in the segment store and in the bookies. The default is 256 MiB for each container.
+  offer("bookkeeper.write.outstanding.bytes.max", 32 * kMebi);
+
+  // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
+  // the 128 MiB that one connection has outstanding in one batch. With a small cache, it must therefore throttle earlier than at 90%.
+  constexpr std::string_view kSize = "pravegaservice.cache.size.max";
+  constexpr std::string_view kMost = "pravegaservice.cache.utilization.percent.max";
+  constexpr std::string_view kTarget = "pravegaservice.cache.utilization.percent.target";
+  const std::int64_t half = std::max<std::int64_t>(direct_memory / 2, 1);
+  std::int64_t cache = half;
+  if (half < 1536 * kMebi && !is_given(kSize) && !is_given(kMost) && !is_given(kTarget)) {
+    // The cache allocates memory on demand. It exceeds its half only to recover a log that was written with the default checkpoints.
+    cache = std::max(half, std::min(direct_memory - (128 * kMebi), 640 * kMebi));
+    const std::int64_t most = std::max<std::int64_t>(100 - (160 * kMebi * 100 / half), 50);
+    offer(kMost, most * half / cache);
+    offer(kTarget, (most - 15) * half / cache);
+  }
+  properties.emplace(kSize, std::to_string(cache));
+}
+
+void add_processor_count(const WorkloadModel& workload, TextList& jvm_options) {
+  constexpr std::string_view kOption = "-XX:ActiveProcessorCount=";
+  const Value resources = server_resources(workload);
+  const std::optional<Quantity> limit = quantity_of(&at(resources, {"limits", "cpu"}));
+  if (!limit || limit->is_zero() || sets_jvm_option(workload, jvm_options, kOption)) return;
+  // With one processor, Java selects the serial collector and starts a thread for each asynchronous task.
+  jvm_options.push_back(concat({kOption, std::to_string(std::clamp<std::int64_t>(limit->value(), 2, 1024))}));
+}
+
+void size_init_containers(Model& model) {
+  const auto size = [](WorkloadModel& workload) {
+    for (PreparationModel& one : workload.preparations) inherit_resources(workload, one.container, one.resources);
+    if (workload.secret_properties)
+      inherit_resources(workload, workload.secret_properties->container, workload.secret_properties->resources);
+  };
+  for (ZookeeperModel& zookeeper : model.zookeeper) size(zookeeper.workload);
+  for (BookieModel& bookies : model.bookkeeper) size(bookies.workload);
+  for (PravegaModel& pravega : model.pravega) {
+    size(pravega.segment_store.workload);
+    size(pravega.controller.workload);
+    if (pravega.controller.plugins) inherit_resources(pravega.controller.workload, "plugin-", pravega.controller.plugins->resources);
+  }
+}
+
+}  // namespace pvg::hardened

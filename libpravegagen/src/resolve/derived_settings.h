@@ -1,0 +1,26 @@
+// The settings that hardened mode derives from a server's volumes and resources. A value that the user sets takes precedence.
+// No value depends on a replica count or changes above the default volume size, so scaling and volume expansion restart no pods.
+#pragma once
+
+#include <cstdint>
+
+#include "model/model.h"
+#include "resources/resource.h"
+
+namespace pvg::hardened {
+
+// Adds the journal, entry log and garbage collection settings to the variables of the bookies.
+void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables);
+
+// Adds the limits for the segment store's cache and for the data that it keeps on the bookies. `bookkeeper` is null if it is not in the
+// input.
+void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper, const WorkloadModel& workload,
+                                std::int64_t direct_memory, TextMap& properties);
+
+// Adds -XX:ActiveProcessorCount if the server has a CPU limit. Java before 11.0.16 does not see that limit under cgroup v2.
+void add_processor_count(const WorkloadModel& workload, TextList& jvm_options);
+
+// Gives the generated init containers the resources of their server, so that they change neither the pod's QoS class nor its requests.
+void size_init_containers(Model& model);
+
+}  // namespace pvg::hardened

@@ -1,0 +1,125 @@
+"""Clusters with a full volume, lost metadata or another cluster's long-term storage: the diagnosis, and the repair."""
+from __future__ import annotations
+
+import contextlib
+import functools
+import pathlib
+import shlex
+
+from cluster import HERE, Cluster, Failed, timed, wait_until
+from load import PRAVEGA_BOOKIES, SMALL_VOLUMES, Client, Sized, summary, volume_sizes
+from moves import BK, PV, TWO_COPIES, Owner
+from pages import ROOT
+
+BOOKIE, STORE = "bookkeeper-bookie-0", "pravega-pravega-segment-store-0"
+
+
+def released_command(owner: Owner) -> str:
+    """Returns the command of commit 06c057b4, whose manifests keep BookKeeper's default file sizes and start on any storage."""
+    owner.typist.types(f"git -C {shlex.quote(str(ROOT))} archive --prefix=released/ 06c057b4 package.json bindings go | tar -x\n")
+    return "node released/bindings/js/cli.js"
+
+
+def is_blocked(owner: Owner, *phrases: str) -> None:
+    """Waits until `status` exits with code 5, prints every phrase, and does not offer --replace."""
+    def report() -> str:
+        text = owner.typist.types('pravegagen status || echo "exit code $?"\n')
+        return "" if all(phrase in text for phrase in (*phrases, "exit code 5")) and "--replace" not in text else text
+
+    with timed(f"status reports {', '.join(phrases)}"):
+        wait_until("status explains the problem", 240, report)
+
+
+def checksums(cluster: Cluster, *claims: str) -> str:
+    directories = [cluster.state / "volumes" / cluster.get("pvc", claim)["metadata"]["uid"] for claim in claims]
+    return cluster.inside("sh", "-c", 'find "$@" -type f -exec sha256sum {} + | sort | grep .', "sh", *directories)
+
+
+def full_journal(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object]) -> None:
+    owner = Sized(cluster, pravegagen, dict(settings))
+    released = released_command(owner)
+    owner.typist.types(f"{released} init >cluster.yaml\n")
+    owner.install(released)
+    # With a larger window, the cache of these manifests can overflow before the journal does.
+    written = Client(owner.stack, stream="filled", only="write", mebibytes=4096, rate=20, window=8, stall=40).finish(expected="stalled")
+    print(f"      the manifests of 06c057b4: {summary(written)}", flush=True)
+    bookies = owner.stack.kubectl("get", "pods", "-l", "component=bookie", "-o", "jsonpath={.items[*].metadata.name}").split()
+    is_blocked(owner, *(f"{pod}: VolumeFull: the journal" for pod in bookies), "CrashLoopBackOff")
+    with timed("one apply repairs the cluster"):
+        owner.typist.types(f"{owner.command('apply --yes')}\n{owner.command('diff --from-cluster')}\npravegagen status --wait=5m\n")
+    print(f"      {summary(Client(owner.stack, written['acknowledged'], stream='filled', only='read').finish())}", flush=True)
+    owner.stack.serves()
+
+
+def full_ledgers(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    """A user's option fills the ledger volume. The test does the work of a CSI driver when the PVC grows."""
+    cluster.kubectl("patch", "storageclass", "standard", "-p", '{"allowVolumeExpansion": true}')
+    owner = Sized(cluster, pravegagen, {**volume_sizes(ledger="2Gi"), f"{BK}.options.gcWaitTime": "3000000"})
+    owner.install()
+    written = Client(owner.stack, stream="filled", only="write", mebibytes=4096, rate=30, stall=30).finish(expected="stalled")
+    is_blocked(owner, "TooFewWritableBookies", "spec.storage.ledgerVolumeClaimTemplate", "SegmentContainerFailing")
+    before = {pod["metadata"]["uid"] for pod in owner.stack.pods()}
+    owner.settings.update(volume_sizes(ledger="4Gi"))
+    owner.typist.types(f"{owner.command('apply --yes')}\n")
+    size = cluster.get("pvc", f"ledger-{BOOKIE}")["spec"]["resources"]["requests"]["storage"]
+    if size != "4Gi" or before != {pod["metadata"]["uid"] for pod in owner.stack.pods()}:
+        raise Failed(f"apply must expand the PVC without a restart; the PVC requests {size}")
+    owner.on_node("sh", "-ec", 'truncate -s 4G "$0.img"; device=$(findmnt -nfo SOURCE "$0"); losetup -c "$device"; resize2fs "$device"',
+                  owner.paths[f"ledger-{BOOKIE}"])
+    owner.typist.types("pravegagen status --wait=5m\n")
+    print(f"      {summary(Client(owner.stack, written['acknowledged'], stream='filled', only='read').finish())}", flush=True)
+    owner.stack.serves()
+
+
+def reuse_storage(cluster: Cluster, owner: Owner) -> None:
+    owner.typist.types(f"{owner.command('teardown --delete-data --apply --yes')}\n")
+    before = checksums(cluster, "tier2")
+    owner.typist.types(f"{owner.command('render')} | kubectl apply --server-side -f -\n")
+    is_blocked(owner, f"{STORE}: MetadataMissing: Long-term storage", "CrashLoopBackOff")
+    if checksums(cluster, "tier2") != before:
+        raise Failed("the new cluster changed the files in long-term storage")
+
+
+def lose_zookeeper(cluster: Cluster, owner: Owner) -> None:
+    data = cluster.state / "volumes" / cluster.get("pvc", "data-zookeeper-0")["metadata"]["uid"]
+    claims = [f"{kind}-{BOOKIE}" for kind in ("journal", "ledger", "index")]
+
+    @contextlib.contextmanager
+    def stopped():
+        owner.stack.kubectl("scale", "statefulsets,deployments", "--all", "--replicas=0")
+        owner.stack.kubectl("delete", "pods", "--all", "--grace-period=5")
+        yield
+        owner.stack.kubectl("scale", "statefulsets,deployments", "--all", "--replicas=1")
+
+    with stopped():
+        cluster.inside("sh", "-ec", 'mv "$0" "$0.backup"; mkdir "$0"', data)
+        before = checksums(cluster, *claims)
+    is_blocked(owner, f"{BOOKIE}: MetadataMissing", f"{STORE}: MetadataMissing", "restore ZooKeeper's volumes")
+    if "PVG1915" not in (output := owner.typist.types(f"{owner.command(f'apply --yes --replace={BOOKIE}')} || true\n")):
+        raise Failed(f"--replace was not blocked:\n{output}")
+    if checksums(cluster, *claims) != before:
+        raise Failed("the bookie's files changed")
+    with stopped():
+        cluster.inside("sh", "-ec", 'rm -r "$0"; mv "$0.backup" "$0"', data)
+    with timed("the restored ZooKeeper volume brings all events back"):
+        owner.stack.wait()
+        owner.stack.serves()
+
+
+def unknown_data(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object]) -> None:
+    owner = Owner(cluster, pravegagen, {**settings, f"{PV}.pravega.longtermStorage.filesystem": {"persistentVolumeClaim": {"claimName": "tier2"}}})
+    cluster.kubectl("apply", "-f", "-", text=(HERE / "operators/claim.yaml").read_text())
+    owner.installs()
+    lose_zookeeper(cluster, owner)
+    reuse_storage(cluster, owner)
+
+
+THREE_REPLICAS = {**PRAVEGA_BOOKIES, **dict.fromkeys(TWO_COPIES, "3"), f"{BK}.replicas": 3, **volume_sizes(journal="2560Mi", ledger="6Gi")}
+CASES = {
+    # This is the input of the case `load`, so it also shows that the case fails with the manifests of 06c057b4.
+    "full-journal": (functools.partial(full_journal, settings=SMALL_VOLUMES), 1),
+    "full-journals": (functools.partial(full_journal, settings=THREE_REPLICAS), 1),
+    "full-ledgers": (full_ledgers, 1),
+    "unknown-data": (functools.partial(unknown_data, settings={}), 1),
+    "unknown-data-4.14": (functools.partial(unknown_data, settings=PRAVEGA_BOOKIES), 1),
+}

@@ -1,0 +1,90 @@
+"""Benchmarks of a running cluster. docs/performance.md states their results."""
+from __future__ import annotations
+
+import json
+import pathlib
+import statistics
+
+from cluster import HERE, Cluster, Failed, Stack, wait_until
+from health import options, render
+from load import Client, containers, summary
+from moves import BK, CONFIG, PV, TWO_COPIES, ZK, Owner
+
+PAIRS = 5
+LEAST_RATIO = 0.9
+# Both clusters have these resources and this durability: three bookies write each entry and synchronize their journals.
+COMMON: dict[str, object] = {
+    f"{CONFIG}.nodes": 1, f"{ZK}.replicas": 1, f"{ZK}.pod.resources.requests.cpu": "50m",
+    f"{BK}.resources.requests.memory": "1Gi", f"{PV}.pravega.segmentStoreResources.requests.memory": "2Gi",
+    f"{PV}.pravega.controllerResources": {"requests": {"cpu": "50m", "memory": "1Gi"}, "limits": {"cpu": "1", "memory": "1Gi"}},
+    f"{PV}.pravega.options": {}, **dict.fromkeys(TWO_COPIES, "3"), **containers(8),
+}
+# The default values of the charts in pravega/charts, except for heap dumps and the bookies' memory sizes.
+CHART_DEFAULTS: dict[str, object] = {
+    f"{CONFIG}.mode": "operator",
+    f"{PV}.pravega.segmentStoreJVMOptions": ["-Xms1g", "-Xmx1g", "-XX:MaxDirectMemorySize=2560m"],
+    **options({"bookkeeper.write.outstanding.bytes.max": 32 << 20, "bookkeeper.ledger.size.max": 256 << 20,
+               "pravegaservice.cache.size.max": 1536 << 20, "pravegaservice.cache.time.seconds.max": 600,
+               "writer.flush.threshold.bytes": 64 << 20, "writer.flush.size.bytes.max": 64 << 20, "controller.retention.bucket.count": 4,
+               "controller.service.asyncTaskPool.size": 20, "controller.retention.thread.count": 4}),
+    f"{BK}.jvmOptions.gcOpts": [f"-XX:{flag}" for flag in (
+        "+UseG1GC", "MaxGCPauseMillis=10", "+ParallelRefProcEnabled", "+DoEscapeAnalysis", "ParallelGCThreads=32", "ConcGCThreads=32",
+        "G1NewSizePercent=50", "+DisableExplicitGC", "-ResizePLAB")],
+    f"{BK}.jvmOptions.memoryOpts": ["-Xms256m", "-Xmx512m", "-XX:MaxDirectMemorySize=512m", "-XX:+UnlockExperimentalVMOptions"],
+    f"{BK}.options": {
+        "useHostNameAsBookieID": "true", "minorCompactionThreshold": "0.4", "minorCompactionInterval": "1800",
+        "majorCompactionThreshold": "0.8", "majorCompactionInterval": "43200", "isForceGCAllowWhenNoSpace": "true",
+        "journalDirectories": ",".join(f"/bk/journal/j{number}" for number in range(4)),
+        "ledgerDirectories": ",".join(f"/bk/ledgers/l{number}" for number in range(4)),
+        "ledgerStorageClass": "org.apache.bookkeeper.bookie.InterleavedLedgerStorage"},
+}
+
+
+def install(cluster: Cluster, pravegagen: pathlib.Path, namespace: str, settings: dict[str, object]) -> Stack:
+    cluster.kubectl("create", "namespace", namespace)
+    stack = Stack(cluster, namespace, "pravega-pravega-controller")
+    stack.kubectl("apply", "-f", "-", text=(HERE / "operators/claim.yaml").read_text())
+    objects = render(pravegagen, {**COMMON, **settings, "*.metadata.namespace": namespace}, HERE / "operators/cluster.yaml")
+    for one in objects:
+        if one["kind"] == "StatefulSet" and one["metadata"]["name"] == "bookkeeper-bookie":
+            # The operator's probe starts a JVM, which would take CPU time from the measurements of both clusters.
+            one["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 3181}}
+    stack.kubectl("create", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    return stack
+
+
+def compare(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    hardened, baseline = stacks = [install(cluster, pravegagen, "hardened", {}), install(cluster, pravegagen, "baseline", CHART_DEFAULTS)]
+    for stack in stacks:
+        stack.wait(600)
+        Client(stack, only="write", mebibytes=512).finish()  # This run warms up the JVMs.
+
+    def median_ratio(name: str, measure, **properties: int) -> float:
+        ratios = []
+        for pair in range(PAIRS):
+            values = {stack: measure(Client(stack, only="write", **properties).finish()) for stack in stacks[::-1 if pair % 2 else 1]}
+            ratios.append(values[hardened] / values[baseline])
+            print(f"      {name}: hardened {values[hardened]:.1f}, baseline {values[baseline]:.1f}", flush=True)
+        print(f"      {name}: median ratio {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})", flush=True)
+        return statistics.median(ratios)
+
+    ratio = median_ratio("MiB/s", lambda result: result["written_mib"] / result["seconds"], mebibytes=640)
+    median_ratio("99th percentile at 5 MiB/s, in ms", lambda result: result["p99_ms"], mebibytes=80, rate=5)
+    if ratio < LEAST_RATIO:
+        raise Failed(f"hardened mode has {ratio:.2f} of the baseline's throughput")
+
+
+def restart_pause(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    """Measures the longest wait for an acknowledgement while each component restarts."""
+    owner = Owner(cluster, pravegagen, {**TWO_COPIES, **containers(4), f"{ZK}.replicas": 3, f"{BK}.replicas": 3,
+                                        f"{PV}.pravega.segmentStoreReplicas": 2, f"{PV}.pravega.controllerReplicas": 2})
+    owner.installs()
+    for component in ("zookeeper", "bookie", "segment-store", "controller"):
+        client = Client(owner.stack, mebibytes=1 << 20, rate=1, stall=300)
+        wait_until("the client writes", 120, lambda client=client: "" if client.progress().get("written_mib") else "not yet")
+        owner.typist.types(f"{owner.command(f'apply --yes --restart={component}')}\npravegagen status --wait=5m\n")
+        owner.stack.kubectl("exec", client.name, "--", "touch", "/tmp/enough")
+        print(f"      {component}: {summary(client.finish())}", flush=True)
+
+
+CASES = {"throughput": (compare, 1, "cluster.local", 19), "restart-pause": (restart_pause, 1)}
