@@ -103,7 +103,7 @@ class ServerReports {
     }
   }
 
-  void add_segment_stores(const std::string& cluster, std::string_view readiness) {
+  void add_segment_stores(const std::string& cluster, const std::string& readiness) {
     const std::string container = "pravega-segmentstore";
     for (const std::string pod : members_.at(readiness)) {
       if (pod.starts_with(cluster + "-pravega-controller-")) continue;
@@ -177,7 +177,7 @@ void read_data_health(std::string_view status, const ReadStream& read) {
     } else if (cluster.at("kind") == "ZookeeperCluster") {
       reports.add_crash_logs("zookeeper");
     } else {
-      for (const std::string_view readiness : {"ready", "unready"}) reports.add_segment_stores(cluster.at("name"), readiness);
+      for (const char* readiness : {"ready", "unready"}) reports.add_segment_stores(cluster.at("name"), readiness);
     }
     for (const auto& entry : reports.by_pod()) read_json(entry.second);
   }

@@ -12,7 +12,8 @@ inline constexpr std::int64_t kMinorSeconds = 15;
 inline constexpr std::int64_t kMajorSeconds = 300;
 
 [[nodiscard]] constexpr std::int64_t minor_interval(std::int64_t gc_milliseconds) {
-  return std::max(kMinorSeconds, (gc_milliseconds / 1000) + 1);
+  constexpr std::int64_t kLongest = 1'000'000'000'000;  // BookKeeper multiplies the interval by 1000, which must not overflow.
+  return std::clamp((gc_milliseconds / 1000) + 1, kMinorSeconds, kLongest);
 }
 
 [[nodiscard]] constexpr std::int64_t major_interval(std::int64_t gc_milliseconds, std::int64_t minor_seconds) {

@@ -73,7 +73,10 @@ void check_zookeeper_capacity(const CheckedServer& server) {
     server.run.diagnostics.add(
         diagnostic_at(server.input.document, Severity::warning, Code::small_volume, std::move(path), std::move(message), std::move(hint)));
   };
-  if (const double hours = config.amount("autopurge.purgeInterval"); hours == 0 || hours > kWeekInHours) {
+  // Another rule reports a value that ZooKeeper cannot read.
+  const Setting purge = config.property_or_default("autopurge.purgeInterval");
+  const bool is_valid = purge.known && !property_value_problem(*purge.found.property, purge.value);
+  if (const double hours = config.amount(purge.name); is_valid && (hours == 0 || hours > kWeekInHours)) {
     warn({"spec", "config", "autoPurgePurgeInterval"},
          concat({"ZooKeeper keeps every snapshot and transaction log ", hours == 0 ? "indefinitely" : "for " + rounded_up(hours) + " hours",
                  ", and it stops when its volume is full"}),

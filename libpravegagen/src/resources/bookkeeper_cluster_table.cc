@@ -103,7 +103,7 @@ const Table& table_of<BookkeeperJvmOptions>() {
                                                      .operator_default = "[]"}),
       field<&BookkeeperJvmOptions::extra_opts>(
           "extraOpts", {.doc = "Additional JVM arguments of the bookies, passed in `BOOKIE_EXTRA_OPTS`. A non-empty list replaces the "
-                               "default. pravegagen appends the arguments that it needs, such as `-Dvertx.cacheDirBase`.\n"
+                               "default. pravegagen appends the arguments that it needs, such as `-XX:ActiveProcessorCount`.\n"
                                "In operator mode the default is an empty list.",
                         .operator_default = "[]",
                         .default_note = "`-XX:+ExitOnOutOfMemoryError`"}),

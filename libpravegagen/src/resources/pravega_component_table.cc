@@ -68,11 +68,11 @@ const Table& table_of<PravegaSpec>() {
           "image", {.doc = "Container image of the controllers and segment stores. The tag is `spec.version`.", .operator_default = "{}"}),
       field<&Spec::options>(
           "options",
-          {.doc = "Pravega configuration properties, passed to both the controllers and the segment stores as `-Dkey=value` in "
+          {.doc = "Pravega configuration properties, passed to each component that reads them as `-Dkey=value` in "
                   "`JAVA_OPTS`. Values are strings, so quote numbers and booleans. Values that pravegagen recognizes as credentials are "
                   "moved to a generated Secret. To add volumes to the pods, use the keys `hostPathVolumeMounts` (`name=path,...`), "
                   "`emptyDirVolumeMounts` (`name=path,...`) or `configMapVolumeMounts` (`configmap:key=path,...`).\n"
-                  "In operator mode all values, including credentials, are stored in ConfigMaps.",
+                  "In operator mode both components get all values, and credentials are stored in ConfigMaps.",
            .operator_default = "{}",
            .default_note = "`bookkeeper.ensemble.size=3`, `bookkeeper.write.quorum.size=3`, `bookkeeper.ack.quorum.size=3`, "
                            "`pravegaservice.container.count=4` and `controller.container.count=4`, each unless you set it"}),

@@ -98,8 +98,8 @@ def config(component, settings=None):
     return render(settings)[component]["configMap"]["data"]
 
 
-def properties(settings=None):
-    return dict(re.findall(r"-D(\S+?)=(\S*)", config("segmentStore", settings)["JAVA_OPTS"]))
+def properties(settings=None, component="segmentStore"):
+    return dict(re.findall(r"-D(\S+?)=(\S*)", config(component, settings)["JAVA_OPTS"]))
 
 
 def with_placeholder(name):
@@ -221,7 +221,8 @@ def zookeeper_clients():
 def prose_defaults():
     """Returns {path: text} for the defaults that are not literals. Each text is derived from rendered objects."""
     tier2 = render()["longTermStorage"]["claim"]
-    options = [f"`{key}={properties()[key]}`" for key in ("bookkeeper.ensemble.size", "bookkeeper.write.quorum.size", "bookkeeper.ack.quorum.size",
+    both_servers = properties() | properties(component="controller")
+    options = [f"`{key}={both_servers[key]}`" for key in ("bookkeeper.ensemble.size", "bookkeeper.write.quorum.size", "bookkeeper.ack.quorum.size",
                                                           "pravegaservice.container.count", "controller.container.count")]
     zookeeper_uri = "the client Service of the ZookeeperCluster in the same input"
     no_tls, no_metrics = "TLS is disabled", "metrics are not configured"
@@ -247,7 +248,7 @@ def prose_defaults():
         STORAGE + ".filesystem.persistentVolumeClaimTemplate": claim(tier2["spec"]),
         BK + ".affinity": stateful_affinity("bookie", "bookie"),
         BK + ".jvmOptions.memoryOpts": memory_shares("bookie", "BOOKIE_MEM_OPTS"),
-        BK + ".jvmOptions.extraOpts": f"`{' '.join(re.findall(r'-XX[^ ]+', config('bookie')['BOOKIE_EXTRA_OPTS']))}`",
+        BK + ".jvmOptions.extraOpts": f"`{' '.join(re.findall(r'-XX[^ ]+', config('bookie', {BK + '.resources.requests.cpu': 1})['BOOKIE_EXTRA_OPTS']))}`",
         BK + ".metrics": switch("bookie", "BK_enableStatistics", {BK + ".metrics": {}}, no_metrics),
         BK + ".metrics.port": metrics_ports(),
         BK + ".tls": switch("bookie", "BK_tls", context(BK + ".tls"), no_tls),

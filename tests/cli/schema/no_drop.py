@@ -33,7 +33,7 @@ EXCEPTIONS = [
     (r"podSecurity", ".*", "The generated pods meet both restricted and baseline. The level selects the checks of the user's containers."),
     (r"spec\.for", ".*", "Some tools need no annotations."),
     (r"storage\.layout", ".*", "With one directory of each type, both layouts produce the same volumes."),
-    (r"spec\.jobs\.pod(Labels|Annotations)", "operator", "Operator mode renders no Job. Only the Jobs of plans and checks use these fields."),
+    (r"spec\.jobs\.(podLabels|podAnnotations|resources)", "operator", "Operator mode renders no Job. Only the Jobs of plans and checks use these fields."),
     (r"blockOwnerDeletion|upgradeTimeout|rollbacktimeout|reclaimPolicy", "operator", "A running operator reads these fields."),
 ]
 

@@ -59,7 +59,7 @@ def all_settings(settings: Settings) -> Settings:
     def number(key: str) -> int:
         return int(out[key]) if re.fullmatch(r"\s*[-+]?\d+\s*", out[key]) else 0
 
-    out.setdefault("minorCompactionInterval", str(max(15, number("gcWaitTime") // 1000 + 1)))
+    out.setdefault("minorCompactionInterval", str(min(max(15, number("gcWaitTime") // 1000 + 1), 10**12)))
     longest = max(number("gcWaitTime") // 1000, number("minorCompactionInterval"))
     out.setdefault("majorCompactionInterval", str(300 if longest < 300 else min(longest + 300, 2**63 - 1)))
     return out

@@ -6,9 +6,10 @@ import functools
 import pathlib
 import shlex
 
+from certificates import PASSWORD, Authority, secret
 from cluster import HERE, Cluster, Failed, timed, wait_until
 from load import PRAVEGA_BOOKIES, SMALL_VOLUMES, Client, Sized, summary, volume_sizes
-from moves import BK, PV, TWO_COPIES, Owner
+from moves import BK, PV, TWO_COPIES, ZK, Owner
 from pages import ROOT
 
 BOOKIE, STORE = "bookkeeper-bookie-0", "pravega-pravega-segment-store-0"
@@ -114,12 +115,24 @@ def unknown_data(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str,
     reuse_storage(cluster, owner)
 
 
+def known_data_with_tls(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    """The start scripts query ZooKeeper only if they find data, so the servers must restart to use its TLS."""
+    owner = Owner(cluster, pravegagen, {f"{ZK}.tls.secretName": "zookeeper-tls"})
+    stores = Authority(cluster.state / "authority").issue("zookeeper", ["zookeeper-client"])
+    owner.stack.apply(secret("zookeeper-tls", {**stores, "password": PASSWORD}))
+    owner.installs()
+    with timed("the bookie and the segment store restart on their data"):
+        owner.stack.kubectl("delete", "pod", BOOKIE)
+        owner.stack.recovers()
+
+
 THREE_REPLICAS = {**PRAVEGA_BOOKIES, **dict.fromkeys(TWO_COPIES, "3"), f"{BK}.replicas": 3, **volume_sizes(journal="2560Mi", ledger="6Gi")}
 CASES = {
     # This is the input of the case `load`, so it also shows that the case fails with the manifests of 06c057b4.
     "full-journal": (functools.partial(full_journal, settings=SMALL_VOLUMES), 1),
     "full-journals": (functools.partial(full_journal, settings=THREE_REPLICAS), 1),
     "full-ledgers": (full_ledgers, 1),
+    "known-data-tls": (known_data_with_tls, 1),
     "unknown-data": (functools.partial(unknown_data, settings={}), 1),
     "unknown-data-4.14": (functools.partial(unknown_data, settings=PRAVEGA_BOOKIES), 1),
 }

@@ -220,11 +220,19 @@ TEST(Lint, FindsWhatTheToolDoesNotTake) {
   EXPECT_EQ(found_for(Tool::flux, large), 0U);
 }
 
-// The choices of a waiver stand in the RenderConfig's table, which knows nothing of the checks.
 TEST(Lint, EveryCheckCanBeWaived) {
-  std::string ids;
-  for (const LintCheck& check : lint_checks()) ids += (ids.empty() ? "" : "|") + std::string(check.id);
-  EXPECT_EQ(table_of<LintWaiver>().find("check")->facts.choices, ids);
+  const auto is_accepted = [](std::string_view id) {
+    const Document document;
+    RunConfig config;
+    config.document = &document;
+    config.spec.lint.emplace().waivers.emplace().emplace_back().check = id;
+    Diagnostics diagnostics;
+    read_waivers(config, diagnostics);
+    return !diagnostics.has_errors();
+  };
+  for (const LintCheck& check : lint_checks()) EXPECT_TRUE(is_accepted(check.id)) << check.id;
+  for (const CodeFacts& one : code_table()) EXPECT_TRUE(is_accepted(code_text(one.code))) << one.name;
+  EXPECT_FALSE(is_accepted("L00"));
 }
 
 TEST(Lint, IdsAndNamesAreUnique) {

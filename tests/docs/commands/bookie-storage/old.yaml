@@ -15,5 +15,4 @@ kind: PravegaCluster
 metadata: {name: pravega}
 spec:
   pravega:
-    options: {controller.retention.bucket.count: "8"}
     longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: long-term-storage}}}
