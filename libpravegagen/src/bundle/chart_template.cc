@@ -21,6 +21,7 @@ std::string expression(const Slot& slot, const std::vector<ChartValue>& values) 
   switch (slot.rule) {
     case SlotRule::half: return slot.constant == 0 ? "div " + value + " 2" : plus("(div " + value + " 2)", slot.constant);
     case SlotRule::share: return "div (add " + value + " " + std::to_string(slot.constant - 1) + ") " + value;
+    case SlotRule::processors: return "toString " + value + " | replace `m` `e-3` | ceil | max 2 | min 1024";
     default: return plus(value, slot.constant);
   }
 }

@@ -20,8 +20,6 @@ constexpr std::string_view kPravega = "PravegaCluster";
 constexpr std::string_view kAboutSize = "Size of each volume. It cannot be changed after the first installation.";
 constexpr std::string_view kAboutBookieSize =
     "Size of each volume. It cannot be changed after the first installation. To reduce it below 10Gi, regenerate the chart.";
-constexpr std::string_view kAboutCpuLimit =
-    "The JVM keeps the processor count of the original limit. To change both, regenerate the chart.";
 constexpr std::string_view kAboutClass =
     "StorageClass of the volumes (empty: the default class). It cannot be changed after the first installation.";
 constexpr std::string_view kAboutVersion = "Change only the patch version here. For another major or minor version, regenerate the chart.";
@@ -42,7 +40,7 @@ constexpr std::array kChartRows = {
     ChartValueRow{"bookkeeper.image.repository", kBookkeeper, "spec.image.imageSpec.repository", ValueForm::repository, ""},
     ChartValueRow{"bookkeeper.image.pullPolicy", kBookkeeper, "spec.image.imageSpec.pullPolicy", ValueForm::pull_policy, ""},
     ChartValueRow{"bookkeeper.cpu.request", kBookkeeper, "spec.resources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"bookkeeper.cpu.limit", kBookkeeper, "spec.resources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
+    ChartValueRow{"bookkeeper.cpu.limit", kBookkeeper, "spec.resources.limits.cpu", ValueForm::quantity, ""},
     ChartValueRow{"bookkeeper.journal.size", kBookkeeper, "spec.storage.journalVolumeClaimTemplate.resources.requests.storage",
                   ValueForm::quantity, kAboutBookieSize},
     ChartValueRow{"bookkeeper.journal.storageClass", kBookkeeper, "spec.storage.journalVolumeClaimTemplate.storageClassName",
@@ -62,10 +60,10 @@ constexpr std::array kChartRows = {
                   ValueForm::claim_name, "Name of an existing PersistentVolumeClaim for long-term storage."},
     ChartValueRow{"controller.replicas", kPravega, "spec.pravega.controllerReplicas", ValueForm::count, ""},
     ChartValueRow{"controller.cpu.request", kPravega, "spec.pravega.controllerResources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"controller.cpu.limit", kPravega, "spec.pravega.controllerResources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
+    ChartValueRow{"controller.cpu.limit", kPravega, "spec.pravega.controllerResources.limits.cpu", ValueForm::quantity, ""},
     ChartValueRow{"segmentStore.replicas", kPravega, "spec.pravega.segmentStoreReplicas", ValueForm::count, ""},
     ChartValueRow{"segmentStore.cpu.request", kPravega, "spec.pravega.segmentStoreResources.requests.cpu", ValueForm::quantity, ""},
-    ChartValueRow{"segmentStore.cpu.limit", kPravega, "spec.pravega.segmentStoreResources.limits.cpu", ValueForm::quantity, kAboutCpuLimit},
+    ChartValueRow{"segmentStore.cpu.limit", kPravega, "spec.pravega.segmentStoreResources.limits.cpu", ValueForm::quantity, ""},
 };
 
 constexpr std::array kSwitches = {
@@ -107,10 +105,10 @@ std::string_view minor_version(std::string_view version) {
   return three ? version.substr(0, last + 1) : std::string_view();
 }
 
-// Returns another CPU amount or volume size from which hardened mode derives the same settings. A chart keeps those settings as they are.
+// Returns a CPU amount with another processor count, or a volume size with the same derived settings, which a chart cannot compute.
 std::string nearby_quantity(std::string_view now) {
   const std::int64_t whole = Quantity::parse(now).value_or(Quantity()).value();
-  return whole < kMebi ? std::to_string(whole * 1000 - 3) + "m" : std::to_string((whole / 1024 + 2) | 1) + "Ki";
+  return whole < kMebi ? std::to_string(whole * 1000 + 1031) + "m" : std::to_string((whole / 1024 + 2) | 1) + "Ki";
 }
 
 // Other texts than the one at hand that a rendering may take; the first that it does take is compared.

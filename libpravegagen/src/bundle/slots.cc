@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "resolve/derived_settings.h"
 #include "text/ascii.h"
 
 namespace pvg {
@@ -62,6 +63,12 @@ bool find_in_text(std::string_view text, std::string_view other, std::string_vie
   std::size_t i = 0;
   std::size_t j = 0;
   while (i < text.size() || j < other.size()) {
+    if (text.substr(0, i).ends_with(hardened::kProcessorCountOption) && word_at(text, i) != word_at(other, j)) {
+      out.push_back({i, word_at(text, i).size(), value, SlotRule::processors, 0});
+      i += word_at(text, i).size();
+      j += word_at(other, j).size();
+      continue;
+    }
     if (text.substr(i).starts_with(was) && other.substr(j).starts_with(is)) {
       out.push_back({i, was.size(), value, SlotRule::text, 0});
       i += was.size();
@@ -196,7 +203,9 @@ bool take(std::string_view& rest, const Slot& slot, const std::vector<std::strin
     return right;
   }
   std::string wanted = values[slot.value];
-  if (slot.rule != SlotRule::text) {
+  if (slot.rule == SlotRule::processors) {
+    wanted = std::to_string(hardened::processor_count(Quantity::parse(wanted).value_or(Quantity())));
+  } else if (slot.rule != SlotRule::text) {
     wanted = std::to_string(applied(slot.rule, slot.constant, number_of(wanted).value_or(0)));
   }
   if (!rest.starts_with(wanted)) return false;

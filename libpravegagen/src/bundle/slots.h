@@ -16,11 +16,12 @@ namespace pvg {
 
 // What stands in a slot, with v for the value and c for the constant.
 enum class SlotRule : std::uint8_t {
-  text,      // v
-  sum,       // v + c
-  half,      // v / 2 + c, rounded down: a majority
-  share,     // c / v, rounded up: what each of v has of c
-  checksum,  // anything that is another when v is
+  text,        // v
+  sum,         // v + c
+  half,        // v / 2 + c, rounded down: a majority
+  share,       // c / v, rounded up: what each of v has of c
+  processors,  // The JVM's processor count for the CPU limit v.
+  checksum,    // anything that is another when v is
 };
 
 struct Slot {

@@ -148,13 +148,13 @@ void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperReso
   properties.emplace(kSize, std::to_string(cache));
 }
 
+std::int64_t processor_count(const Quantity& cpu_limit) { return std::clamp<std::int64_t>(cpu_limit.value(), 2, 1024); }
+
 void add_processor_count(const WorkloadModel& workload, TextList& jvm_options) {
-  constexpr std::string_view kOption = "-XX:ActiveProcessorCount=";
   const Value resources = server_resources(workload);
   const std::optional<Quantity> limit = quantity_of(&at(resources, {"limits", "cpu"}));
-  if (!limit || limit->is_zero() || sets_jvm_option(workload, jvm_options, kOption)) return;
-  // With one processor, Java selects the serial collector and starts a thread for each asynchronous task.
-  jvm_options.push_back(concat({kOption, std::to_string(std::clamp<std::int64_t>(limit->value(), 2, 1024))}));
+  if (!limit || limit->is_zero() || sets_jvm_option(workload, jvm_options, kProcessorCountOption)) return;
+  jvm_options.push_back(concat({kProcessorCountOption, std::to_string(processor_count(*limit))}));
 }
 
 void size_init_containers(Model& model) {

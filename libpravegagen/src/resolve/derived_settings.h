@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "model/model.h"
 #include "resources/resource.h"
+#include "value/quantity.h"
 
 namespace pvg::hardened {
 
@@ -16,6 +18,11 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
 // input.
 void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper, const WorkloadModel& workload,
                                 std::int64_t direct_memory, TextMap& properties);
+
+inline constexpr std::string_view kProcessorCountOption = "-XX:ActiveProcessorCount=";
+
+// With one processor, Java selects the serial collector and starts a thread for each asynchronous task, so the result is at least 2.
+[[nodiscard]] std::int64_t processor_count(const Quantity& cpu_limit);
 
 // Adds -XX:ActiveProcessorCount if the server has a CPU limit. Java before 11.0.16 does not see that limit under cgroup v2.
 void add_processor_count(const WorkloadModel& workload, TextList& jvm_options);
