@@ -57,8 +57,13 @@ std::string cel_of(std::string_view expression, Product product, const std::vect
   return out;
 }
 
+// The renderer replaces the server's default of these (resolve/derived_settings.cc).
+bool is_derived(std::string_view key) {
+  return key == "gcWaitTime" || key == "minorCompactionInterval" || key == "majorCompactionInterval";
+}
+
 // The option, under its former name first, else the default.
-std::string value_of(const Property& property) {
+std::string value_of(const Property& property, std::string_view otherwise) {
   std::string out;
   const auto look = [&](std::string_view name) {
     const std::string key = "'" + std::string(name) + "'";
@@ -66,7 +71,7 @@ std::string value_of(const Property& property) {
   };
   for (const PropertyAlias& alias : aliases_of(property)) look(alias.name());
   look(property.key());
-  return out + "'" + std::string(property.otherwise()) + "'";
+  return out + "'" + std::string(otherwise) + "'";
 }
 
 // Each value is bound to a variable; what is no number is said by another rule.
@@ -77,7 +82,9 @@ std::string rule_of(const Relation& relation, Product product, const std::vector
   for (std::size_t i = 0; i < names.size(); ++i) {
     const std::string variable = "v" + std::to_string(i);
     const Property& property = *find_property(product, names[i]).property;
-    begin += "[" + value_of(property) + "].all(" + variable + ", ";
+    // A derived default cannot be compared. An empty value is no number, so it satisfies the rule.
+    const bool unknown = is_derived(names[i]) && relation.needed.find(names[i]) != std::string_view::npos;
+    begin += "[" + value_of(property, unknown ? std::string_view() : property.otherwise()) + "].all(" + variable + ", ";
     if (is_number(property)) guard += "!" + variable + ".matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || ";
     end += ")";
   }

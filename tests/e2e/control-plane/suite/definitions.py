@@ -312,6 +312,10 @@ def refused_cases():
     for field in ("initLimit", "tickTime", "syncLimit"):
         yield case(ENSEMBLE, f"{field} of 0", {"config": {field: 0}})
         yield case(ENSEMBLE, f"{field} of 1", {"config": {field: 1}})
+    for interval in ("minorCompactionInterval", "majorCompactionInterval"):
+        yield case(BOOKIES, f"{interval} below gcWaitTime", {"options": {"gcWaitTime": "600000", interval: "60"}})
+        yield case(BOOKIES, f"{interval} with derived defaults", {"options": {interval: "60"}})
+    yield case(BOOKIES, "major compaction before minor", {"options": {"minorCompactionInterval": "900", "majorCompactionInterval": "600"}})
     yield case(BOOKIES, "more zones than bookies", {"replicas": 2, "rackAwareness": {"zones": ["a", "b", "c"]}})
     yield case(BOOKIES, "more zones than bookies there are by default", {"rackAwareness": {"zones": ["a", "b", "c", "d", "e"]}})
     yield case(BOOKIES, "the same zone twice", {"rackAwareness": {"zones": ["a", "a", "b"]}})
