@@ -70,7 +70,7 @@
     withImageRepository(value):: { spec+: { pravega+: { image+: { repository: value } } } },
     // `imagePullPolicy` of the controller and segment store containers.
     withImagePullPolicy(value):: { spec+: { pravega+: { image+: { pullPolicy: value } } } },
-    // Pravega configuration properties, passed to both the controllers and the segment stores as `-Dkey=value` in `JAVA_OPTS`.
+    // Pravega configuration properties, passed to each component that reads them as `-Dkey=value` in `JAVA_OPTS`.
     withOptions(value):: { spec+: { pravega+: { options: value } } },
     withOptionsMixin(value):: { spec+: { pravega+: { options+: value } } },
     // JVM arguments of the controllers.

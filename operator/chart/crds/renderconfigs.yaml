@@ -57,6 +57,15 @@ spec:
                 type: array
                 items:
                   type: string
+              minDomains:
+                type: integer
+                format: int32
+                minimum: 1
+                maximum: 2147483647
+              ipFamilies:
+                type: array
+                items:
+                  type: string
               images:
                 type: object
                 properties:
@@ -91,6 +100,34 @@ spec:
                     type: object
                     additionalProperties:
                       type: string
+                  resources:
+                    type: object
+                    properties:
+                      claims:
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              type: string
+                            request:
+                              type: string
+                          x-kubernetes-preserve-unknown-fields: true
+                          required:
+                          - name
+                      limits:
+                        type: object
+                        additionalProperties:
+                          x-kubernetes-int-or-string: true
+                          pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
+                          nullable: true
+                      requests:
+                        type: object
+                        additionalProperties:
+                          x-kubernetes-int-or-string: true
+                          pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
+                          nullable: true
+                    x-kubernetes-preserve-unknown-fields: true
               networkPolicy:
                 type: object
                 properties:
@@ -258,24 +295,6 @@ spec:
                       properties:
                         check:
                           type: string
-                          enum:
-                          - L01
-                          - L02
-                          - L03
-                          - L04
-                          - L05
-                          - L06
-                          - L07
-                          - L08
-                          - L09
-                          - L10
-                          - L11
-                          - L12
-                          - L13
-                          - L14
-                          - L15
-                          - L16
-                          - L17
                         object:
                           type: string
                         reason:
