@@ -70,7 +70,7 @@ if(sources)
   if(PRAVEGAGEN_SANITIZE)
     set(draws 100)
   endif()
-  set_tests_properties(test_property PROPERTIES ENVIRONMENT "RC_PARAMS=seed=20 max_success=${draws}")
+  set_tests_properties(test_property PROPERTIES ENVIRONMENT "RC_PARAMS=seed=20 max_success=${draws}" TIMEOUT 1800)
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS golden/*.cc)

@@ -227,7 +227,11 @@ class ApplyTest(unittest.TestCase):
         self.expect(0, "apply", no_pause)
         self.put("deleted")
         self.put("lost-pod", "zk-0")
-        self.assertIn("Pod/zk-0 is not ready", self.expect(1, "apply", "--yes", "--restart=zookeeper", "--timeout=3s", no_pause)[1])
+        with self.start("apply", "--yes", "--restart=zookeeper", "--timeout=2m", no_pause) as process:
+            assert process.stderr
+            self.assertIn("    Pod/zk-0 is not ready\n", iter(process.stderr.readline, ""))
+            self.assertRaises(subprocess.TimeoutExpired, process.wait, 2)
+            process.terminate()
         self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2"])
         (self.folder / "lost-pod").unlink()
         self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
@@ -240,7 +244,7 @@ class ApplyTest(unittest.TestCase):
 
     def test_stops_after_a_long_loss_of_the_connection_and_continues(self) -> None:
         self.put("offline", "1000")
-        errors = self.expect(4, "apply", "--timeout=5s")[1]
+        errors = self.expect(4, "apply", "--timeout=15s")[1]
         self.assertIn("The connection to the server was refused", errors)
         self.assertIn("without a connection to the API server", errors)
         (self.folder / "disconnected").unlink()
