@@ -46,6 +46,19 @@ bool sets_jvm_option(const WorkloadModel& workload, const TextList& jvm_options,
          mentions_text(workload.pod_patch, prefix);
 }
 
+// Returns the -D options, if the bookie is configured to read its settings from them.
+TextMap bookie_system_properties(const TextList& jvm_options) {
+  TextMap out;
+  if (!mentions_text(jvm_options, "-Dorg.apache.bookkeeper.conf.readsystemproperties")) return out;
+  for (const std::string& words : jvm_options) {
+    for (const std::string_view word : split(words, ' ')) {
+      const std::size_t sign = word.find('=');
+      if (word.starts_with("-D") && sign != std::string_view::npos) out.set(word.substr(2, sign - 2), std::string(word.substr(sign + 1)));
+    }
+  }
+  return out;
+}
+
 // Returns the server's CPU, memory and ephemeral storage after podTemplate is applied.
 Value server_resources(const WorkloadModel& workload) {
   Value patch;
@@ -76,10 +89,11 @@ void inherit_resources(const WorkloadModel& workload, std::string_view name_pref
 }  // namespace
 
 void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables) {
-  const bool reads_jvm_options = mentions_text(jvm_options, "-Dorg.apache.bookkeeper.conf.readsystemproperties");
+  const TextMap from_jvm = bookie_system_properties(jvm_options);
   const auto offer = [&](std::string_view key, const std::string& value) {
-    if (!reads_jvm_options || !mentions_text(jvm_options, concat({"-D", key, "="}))) variables.emplace(concat({"BK_", key}), value);
+    if (!from_jvm.contains(key)) variables.emplace(concat({"BK_", key}), value);
   };
+  const auto number = [&](std::string_view key) { return number_in(variables, concat({"BK_", key}), number_in(from_jvm, key, 0)); };
   const BookkeeperStorage& storage = value_or_empty(spec.storage);
   const std::int64_t journal = counted_bytes(storage.journal_volume_claim_template);
   const std::int64_t journals =
@@ -91,16 +105,10 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
         std::to_string(file_bytes(std::min(journal / 8, counted_bytes(storage.ledger_volume_claim_template) / 16), 16, 128)));
   // An idle segment container leaves a few entries in every entry log. Only compaction frees such a log.
   offer("gcWaitTime", std::to_string(compaction::kGcMilliseconds));
-  if (variables.contains("BK_gcWaitTime")) {
-    const std::int64_t gc = number_in(variables, "BK_gcWaitTime", 0);
-    offer("minorCompactionInterval", std::to_string(compaction::minor_interval(gc)));
-    if (variables.contains("BK_minorCompactionInterval")) {
-      offer("majorCompactionInterval",
-            std::to_string(compaction::major_interval(gc, number_in(variables, "BK_minorCompactionInterval", 0))));
-    }
-  }
+  offer("minorCompactionInterval", std::to_string(compaction::minor_interval(number("gcWaitTime"))));
+  offer("majorCompactionInterval", std::to_string(compaction::major_interval(number("gcWaitTime"), number("minorCompactionInterval"))));
   // Compaction blocks garbage collection, and the default rate would take minutes for a log of small entries.
-  if (!variables.contains("BK_compactionRate")) offer("compactionRateByEntries", "50000");
+  if (!variables.contains("BK_compactionRate") && !from_jvm.contains("compactionRate")) offer("compactionRateByEntries", "50000");
   // A bookie must become read-only while compaction still has space, and must then keep compacting.
   offer("diskCheckInterval", "2000");
   offer("isForceGCAllowWhenNoSpace", "true");

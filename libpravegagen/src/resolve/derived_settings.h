@@ -1,5 +1,5 @@
 // The settings that hardened mode derives from a server's volumes and resources. A value that the user sets takes precedence.
-// No value depends on a replica count or changes above the default volume size, so scaling and volume expansion restart no pods.
+// No value depends on a replica count or changes above the default volume size, because a changed value restarts the pods.
 #pragma once
 
 #include <cstdint>

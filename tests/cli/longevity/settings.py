@@ -39,6 +39,12 @@ class Settings(unittest.TestCase):
                        stdin=INPUT.read_text().rstrip().removesuffix("{}") + json.dumps({"pravega": {"segmentStoreReplicas": replicas}}))
             self.assertEqual([stage["risk"] for stage in json.loads(done.stdout)["stages"]], [risk])
 
+    def test_compaction_follows_intervals_in_system_properties(self):
+        options = ["-Dorg.apache.bookkeeper.conf.readsystemproperties=true", "-DgcWaitTime=60000 -DcompactionRate=500"]
+        data = render({f"{BK}.jvmOptions.extraOpts": options})["ConfigMap/bk-bookie"]["data"]
+        keys = ("gcWaitTime", "minorCompactionInterval", "majorCompactionInterval", "compactionRateByEntries")
+        self.assertEqual([data.get(f"BK_{key}") for key in keys], [None, "61", "300", None])
+
     def test_own_ledger_size_wins_by_every_route(self):
         option = "-Dbookkeeper.ledger.size.max=100000000"
         self.assertEqual(store_options({f"{PV}.segmentStoreJVMOptions": [option]}, "ledger.size"), [option])
