@@ -72,7 +72,8 @@ def summary(progress: Object) -> str:
 class Sized(Owner):
     """A deployment on one node whose PVCs have ext4 file systems of their declared size. A tmpfs would count as the pod's memory."""
 
-    def install(self, renderer: str = "pravegagen") -> None:
+    def install(self, renderer: str = "pravegagen", expandable: str = "") -> None:
+        """The PVC `expandable` gets twice its size, and a file occupies one half. Resizing a mounted ext4 would need CAP_SYS_RESOURCE."""
         cluster = self.stack.cluster
         self.typist.types(f"{self.command('render -o json').replace('pravegagen', renderer, 1)} >objects.json\n")
         objects = json.loads((self.typist.folder / "objects.json").read_text())
@@ -83,11 +84,17 @@ class Sized(Owner):
             self.stack.apply(*claims_of(objects))
             self.stack.kubectl("wait", "pvc", "--all", "--for=jsonpath={.status.phase}=Bound", "--timeout=3m")
             for volume in cluster.get("pv")["items"]:
-                path = self.paths[volume["spec"]["claimRef"]["name"]] = volume["spec"]["local"]["path"]
-                self.on_node("sh", "-ec", 'truncate -s "$1" "$0.img"; mkfs.ext4 -q -m0 "$0.img"; mount -o loop,discard "$0.img" "$0"',
-                             path, volume["spec"]["capacity"]["storage"].rstrip("i"))
+                claim, size = volume["spec"]["claimRef"]["name"], volume["spec"]["capacity"]["storage"].rstrip("i")
+                path = self.paths[claim] = volume["spec"]["local"]["path"]
+                script = 'truncate -s "+$1" "$0.img"; mkfs.ext4 -q -m0 "$0.img"; mount -o loop,discard "$0.img" "$0"'
+                if claim == expandable:
+                    script = f'truncate -s "$1" "$0.img"; {script}; fallocate -l "$1" "$0/reserved"'
+                self.on_node("sh", "-ec", script, path, size)
             self.stack.apply(*objects)
             self.stack.wait(600)
+
+    def expand(self, claim: str) -> None:
+        self.on_node("rm", f"{self.paths[claim]}/reserved")
 
     def on_node(self, *command: object) -> str:
         return self.stack.cluster.inside("nsenter", "--target", self.kubelet, "--mount", *command)

@@ -5,9 +5,11 @@ import contextlib
 import functools
 import pathlib
 import shlex
+from concurrent.futures import ThreadPoolExecutor
 
 from certificates import PASSWORD, Authority, secret
 from cluster import HERE, Cluster, Failed, timed, wait_until
+from health import options
 from load import PRAVEGA_BOOKIES, SMALL_VOLUMES, Client, Sized, summary, volume_sizes
 from moves import BK, PV, TWO_COPIES, ZK, Owner
 from pages import ROOT
@@ -53,20 +55,22 @@ def full_journal(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str,
 
 
 def full_ledgers(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    """A user's option fills the ledger volume. The test does the work of a CSI driver when the PVC grows."""
+    """A single ledger fills the volume, so garbage collection cannot free it. The test does the work of a CSI driver when the PVC grows."""
     cluster.kubectl("patch", "storageclass", "standard", "-p", '{"allowVolumeExpansion": true}')
-    owner = Sized(cluster, pravegagen, {**volume_sizes(ledger="2Gi"), f"{BK}.options.gcWaitTime": "3000000"})
-    owner.install()
+    owner = Sized(cluster, pravegagen, {**volume_sizes(ledger="2Gi"), **options({"bookkeeper.ledger.size.max": 2_100_000_000})})
+    owner.install(expandable=f"ledger-{BOOKIE}")
     written = Client(owner.stack, stream="filled", only="write", mebibytes=4096, rate=30, stall=30).finish(expected="stalled")
     is_blocked(owner, "TooFewWritableBookies", "spec.storage.ledgerVolumeClaimTemplate", "SegmentContainerFailing")
     before = {pod["metadata"]["uid"] for pod in owner.stack.pods()}
     owner.settings.update(volume_sizes(ledger="4Gi"))
-    owner.typist.types(f"{owner.command('apply --yes')}\n")
-    size = cluster.get("pvc", f"ledger-{BOOKIE}")["spec"]["resources"]["requests"]["storage"]
-    if size != "4Gi" or before != {pod["metadata"]["uid"] for pod in owner.stack.pods()}:
-        raise Failed(f"apply must expand the PVC without a restart; the PVC requests {size}")
-    owner.on_node("sh", "-ec", 'truncate -s 4G "$0.img"; device=$(findmnt -nfo SOURCE "$0"); losetup -c "$device"; resize2fs "$device"',
-                  owner.paths[f"ledger-{BOOKIE}"])
+    with ThreadPoolExecutor() as pool:
+        # The plan waits for the segment store, which becomes ready only after the file system has grown.
+        applying = pool.submit(owner.typist.types, f"{owner.command('apply --yes --timeout=4m')}\n")
+        owner.stack.kubectl("wait", f"pvc/ledger-{BOOKIE}", "--for=jsonpath={.spec.resources.requests.storage}=4Gi", "--timeout=2m")
+        owner.expand(f"ledger-{BOOKIE}")
+        applying.result()
+    if not before >= {pod["metadata"]["uid"] for pod in owner.stack.pods()}:
+        raise Failed("apply must expand the PVC without replacing a pod")
     owner.typist.types("pravegagen status --wait=5m\n")
     print(f"      {summary(Client(owner.stack, written['acknowledged'], stream='filled', only='read').finish())}", flush=True)
     owner.stack.serves()
