@@ -16,6 +16,9 @@ No case reaches a Kubernetes cluster: for kubectl stands the case's own file of 
 Everything is compared byte for byte. In scripts and expectations @VERSION@ stands for the version. --update writes what
 came into exit, stdout, stderr and after; it is refused where CI=true, since there nobody reads what it wrote.
 
+A pipeline or `|| true` hides the exit code of pravegagen, so the runner records every non-zero exit code. By default, the only one allowed is
+that of the section "exit". exit-codes.txt, next to the directory of cases, lists the codes of all other cases. --update rewrites it.
+
 With --launcher, PRAVEGAGEN is the command that pip or npm installs. A case is skipped if launcher_obstacle() names a reason, or if it uses
 kubectl or Jsonnet and the command answers that this requires the native build.
 """
@@ -23,6 +26,7 @@ import difflib
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -33,6 +37,11 @@ CASES = os.path.join(HERE, "cases")
 HEADS = ("file", "stdin", "run", "exit", "stdout", "stderr", "after", "limited")
 NATIVE_FEATURE = re.compile(r"kubectl|jsonnet|overlay|pravegagen (apply|status)|--apply|--from-cluster")
 NATIVE_ONLY = "requires the native build"
+CODES = ("non-zero exit codes of pravegagen", "")
+# These cases need the file or the process ID of the command itself, so their exit codes are not recorded.
+NEEDS_EXECUTABLE = re.compile(r"command -v pravegagen|kill \$!")
+# Timing decides whether a reader that stops early causes a write error, so exit code 4 is ignored in these cases.
+CLOSES_PIPE = re.compile(r"\| *(head|true|grep -[a-zA-Z]*[qm])")
 
 
 class CaseError(Exception):
@@ -64,6 +73,37 @@ if [ -f kubectl ]; then exec /bin/sh ./kubectl "$@"; fi
 echo "no cluster" >&2
 exit 1
 """
+RECORDER = """#!/bin/sh
+{tool} "$@"
+code=$?
+[ $code = 0 ] || echo $code >>{log}
+exit $code
+"""
+
+
+def record_exit_codes(command, log):
+    """Replaces the symbolic link `command` with a script that runs it and appends its exit code to `log`."""
+    tool = command.rename(log.with_name(command.name))
+    command.write_text(RECORDER.format(tool=shlex.quote(str(tool)), log=shlex.quote(str(log))))
+    command.chmod(0o755)
+
+
+class ExitCodes:
+    """The expected non-zero exit codes of each case, in ascending order."""
+
+    def __init__(self, cases):
+        self.path = pathlib.Path(cases).with_name("exit-codes.txt")
+        rows = (line.partition(":") for line in self.path.read_text().splitlines())
+        self.listed = {name: codes.strip() for name, _, codes in rows}
+
+    def expected(self, name, case_exit):
+        return self.listed.get(name, case_exit.strip().lstrip("0"))
+
+    def update(self, name, case_exit, codes):
+        self.listed.pop(name, None)
+        if codes != self.expected(name, case_exit):
+            self.listed[name] = codes
+        self.path.write_text("".join(f"{name}: {codes}".rstrip() + "\n" for name, codes in sorted(self.listed.items())))
 
 
 class Runner:
@@ -84,6 +124,10 @@ class Runner:
             os.mkdir(place)
             for name, path in self.programs.items():
                 os.symlink(path, os.path.join(bin_dir, name))
+            log = pathlib.Path(work, "exit-codes")
+            log.touch()
+            if not NEEDS_EXECUTABLE.search(body_of(sections, "run")):
+                record_exit_codes(pathlib.Path(bin_dir, "pravegagen"), log)
             if "kubectl" not in self.programs:
                 with open(os.open(os.path.join(bin_dir, "kubectl"), os.O_WRONLY | os.O_CREAT, 0o755), "w", encoding="utf-8") as f:
                     f.write(KUBECTL)
@@ -97,8 +141,9 @@ class Runner:
             script = "set -e\n" + body_of(sections, "run").replace("@VERSION@", self.version)
             done = subprocess.run(["/bin/sh", "-c", script], cwd=place, env=env, capture_output=True, timeout=120,
                                   input=body_of(sections, "stdin").encode())
+            codes = [code for code in log.read_text().split() if code != "4" or not CLOSES_PIPE.search(script)]
             came = {("exit", ""): f"{done.returncode}\n", ("stdout", ""): self.text(done.stdout),
-                    ("stderr", ""): self.text(done.stderr)}
+                    ("stderr", ""): self.text(done.stderr), CODES: " ".join(sorted(codes, key=int))}
             for head, path, _ in sections:
                 if head == "after":
                     came[(head, path)] = self.read(os.path.join(place, path))
@@ -137,14 +182,18 @@ def rewritten(comment, sections, came):
     return out
 
 
-def check(runner, path, update):
+def check(runner, path, update, codes):
     """The differences of one case, as lines; none when it passes."""
     with open(path, encoding="utf-8") as f:
         text = f.read()
     comment, sections = parse(text)
     came = runner.run(sections)
     want = wanted(sections)
+    name = pathlib.Path(path).stem
+    if codes:
+        want[CODES] = codes.expected(name, want["exit", ""])
     if update:
+        codes.update(name, came["exit", ""], came.pop(CODES))
         with open(path, "w", encoding="utf-8") as f:
             f.write(rewritten(comment, sections, came))
         return []
@@ -188,6 +237,7 @@ def main(documentation=__doc__, cases=CASES, programs=None, environment=None):
     strays = [n for n in sorted(os.listdir(cases)) if not n.endswith(".case")]
     names = words[1:] or [n[: -len(".case")] for n in sorted(os.listdir(cases)) if n.endswith(".case")]
     runner = Runner(words[0], programs, environment)
+    codes = ExitCodes(cases)
     failed = len(strays)
     for stray in strays:
         print(f"{stray}: not a case")
@@ -204,7 +254,8 @@ def main(documentation=__doc__, cases=CASES, programs=None, environment=None):
             left_out += 1
             continue
         try:
-            lines = check(runner, os.path.join(cases, name + ".case"), update)
+            # A launcher rejects native features with an exit code that the native command does not have.
+            lines = check(runner, os.path.join(cases, name + ".case"), update, None if launcher and NATIVE_FEATURE.search(text) else codes)
         except (CaseError, OSError, subprocess.TimeoutExpired) as e:
             lines = [str(e)]
         if launcher and NATIVE_FEATURE.search(text) and any(line.startswith("+") and NATIVE_ONLY in line for line in lines):
