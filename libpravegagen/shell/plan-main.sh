@@ -24,11 +24,8 @@ while [ $# -gt 0 ]; do
   shift 2
 done
 
-context=$(kubectl config current-context 2>/dev/null || true)
-server=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}' 2>/dev/null || true)
-namespace=$(kubectl config view --minify -o jsonpath='{..namespace}' 2>/dev/null || true)
-echo "Using context ${context:-(none)}, server ${server:-(in-cluster)}, default namespace ${namespace:-default}" >&2
-
+context=$(kubectl config view --minify -o jsonpath='{.current-context}, server {.clusters[0].cluster.server}' 2>/dev/null || true)
+echo "Using context ${context:-(none), server (in-cluster)}, default namespace ${pinned_namespace:-default}" >&2
 if [ -n "$back" ]; then
   echo "Rolling back stage $back: ${titles[back - 1]}" >&2
   "back_$back"

@@ -8,16 +8,17 @@ export KUBERC=off
 
 kubectl() {
   #shellcheck disable=SC2086 # KUBECTL_FLAGS is a list of words.
-  command kubectl ${KUBECTL_FLAGS-} "$@"
+  command kubectl ${pinned_context:+"--context=$pinned_context"} ${pinned_namespace:+-n "$pinned_namespace"} ${KUBECTL_FLAGS-} "$@"
 }
 say() {
   echo "  $1" >&2
 }
-expect() {
-  local name=$1 has=$2 one
-  shift 2
-  #shellcheck disable=SC2053 # The expected states are glob patterns.
-  for one; do if [[ $has == $one ]]; then return; fi; done
-  echo "$name has changed since this plan was generated (current UID and replicas: ${has:-none}). Generate a new plan." >&2
-  exit 1
-}
+
+# The context and its namespace are pinned, so that `kubectl config use-context` in another terminal cannot redirect this script.
+# KUBECTL_FLAGS takes precedence. In a pod, kubectl needs no context: it uses the pod's ServiceAccount and namespace.
+pinned_context='' pinned_namespace=''
+pinned_context=$(kubectl config current-context 2>/dev/null || true)
+[ -n "$pinned_context${KUBECTL_FLAGS-}" ] || export KUBECONFIG=/dev/null
+if pinned_namespace=$(kubectl config view --minify -o jsonpath='{..namespace}' 2>/dev/null) && [ -z "${KUBERNETES_SERVICE_HOST-}" ]; then
+  pinned_namespace=${pinned_namespace:-default}
+fi

@@ -3,18 +3,20 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "apply/operations.h"
+#include "apply/run_stages.h"
 #include "apply/session.h"
+#include "apply/transport.h"
 #include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/print_result.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 #include "text/printable.h"
 #include "text/trim.h"
 
@@ -24,15 +26,6 @@ namespace {
 
 using pvg::Risk;
 using pvg::Value;
-
-Risk risk_of_stage(const Value& stage) {
-  for (const Risk risk : {Risk::none, Risk::rolling, Risk::disruptive, Risk::irreversible}) {
-    if (stage.text_at("risk") == risk_text(risk)) return risk;
-  }
-  return Risk::data_loss;
-}
-
-std::string stage_heading(const Value& stage) { return pvg::concat({stage.text_at("title"), " [", risk_label(risk_of_stage(stage)), "]"}); }
 
 // Unlike the output of `plan`, this text omits the shell commands and the rollback steps, which apply does not run.
 std::string plan_outline(const Value& plan) {
@@ -88,31 +81,41 @@ void reject_operator_cluster(std::string_view origin) {
                                                                 : "edit the custom resources in the cluster instead"}));
 }
 
-void run_stage(Session& session, const Value& stage) {
-  for (const std::string_view list : {"actions", "gates"}) {
-    for (const Value& action : items(at(stage, list))) {
-      session.display().begin_step(action.text_at("what"));
-      const bool continues = perform_action(session, action);
-      session.display().end_step(true);
-      if (!continues) return;
-    }
-  }
+bool accepts_missing_pods(const pravegagen::Options& options) {
+  const char* variable = std::getenv("MISSING_PODS");
+  return (variable != nullptr && std::string_view(variable) == "accepted") ||
+         std::ranges::count(options.accepted, pvg::kAcceptMissingPods) > 0;
 }
 
-int run_stages(Session& session, const Value::List& stages) {
-  if (stages.empty()) return kSuccess;
+int check_replacements(Session& session, const Value& plan) {
+  const pvg::execution::Execution execution = execution_of(plan);
+  for (const pvg::execution::Task& task : execution.tasks()) {
+    const pvg::Action& action = task.action;
+    if (action.preconditions.dry_run.is_null()) continue;
+    const std::string problem = Transport(session).dry_run(action.object.namespace_, action.preconditions.dry_run).value_or("");
+    if (!problem.empty())
+      throw Stopped(kCannotReadOrWrite, "the API server rejects the replacement of " + action.object.title() + ": " + problem);
+  }
+  print_messages("This was a dry run. Nothing was changed.\n");
+  return kSuccess;
+}
+
+// Returns the plan that the live objects still need.
+using Replan = std::function<Value()>;
+
+int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pravegagen::Options& options, const Replan& replan) {
+  if (at(plan, "stages").empty()) return kSuccess;
+  pvg::execution::KnownContent known;
+  for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
-  for (std::size_t i = 0; i < stages.size(); ++i) {
-    const std::string position = std::to_string(i + 1) + " of " + std::to_string(stages.size());
-    session.display().begin_stage("Stage " + position + ": " + stage_heading(stages[i]));
-    try {
-      run_stage(session, stages[i]);
-    } catch (const Stopped& stop) {
-      session.display().end_step(false);
-      print_note("stopped in stage " + position + ": " + stop.what() + "\nTo continue, run the same command again." +
-                 (at(stages[i], "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input."));
-      raise_caught_signal();
-      return stop.code();
+  run_stages(session, plan, accepts_missing_pods(options), known);
+  if (replan) {
+    Transport cluster(session);
+    const Value rest = replan();
+    const std::string changed = known.first_changed(execution_of(rest).tasks(), cluster);
+    if (!changed.empty()) {
+      throw Stopped(kDifferences, "all stages have run, but another program has changed " + changed +
+                                      " in the meantime\nTo continue, run the same command again.");
     }
   }
   print_messages("All stages are complete.\n");
@@ -130,6 +133,13 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
     return session.run_once(namespace_, std::move(words), is_quiet, output);
   };
   options.format = pravegagen::Format::json;
+  const Replan replan = teardown ? Replan() : [&] {
+    pravegagen::Options rest = options;
+    rest.restart = rest.replace = {};
+    Inputs live;
+    if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
+    return parse_json(std::string(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest).output()));
+  };
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
   for (std::optional<Value> confirmed;;) {
     Inputs live;
@@ -145,14 +155,15 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
       options.format = pravegagen::Format::text;
       return print_result(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options), arguments);
     }
-    if (confirmed == plan) return run_stages(session, items(at(plan, "stages")));
+    if (confirmed == plan) return run_confirmed(session, plan, live, options, replan);
     if (confirmed) {
       print_note("the cluster has changed in the meantime; this is the new plan");
     } else {
       print_diagnostics(planned, arguments);
     }
     if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan), "<stdout>")) return io_failure(*failure);
-    if (!confirm_plan(plan, arguments)) return run_stages(session, items(at(plan, "stages")));
+    if (arguments.has("dry-run")) return check_replacements(session, plan);
+    if (!confirm_plan(plan, arguments)) return run_confirmed(session, plan, live, options, replan);
     confirmed = plan;
     session.restart_timeout();
   }
@@ -171,6 +182,7 @@ int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
     return plan_and_run_inputs(arguments, teardown, session, inputs, std::move(options));
   } catch (const Stopped& stop) {
     print_note(stop.what());
+    raise_caught_signal();
     return stop.code();
   }
 }

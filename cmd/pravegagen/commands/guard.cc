@@ -11,7 +11,7 @@ namespace cli {
 
 namespace {
 
-// Plans set the two annotations in libpravegagen/src/plan/guard_permits.cc.
+// Plans set the annotations in libpravegagen/src/operations/guard_permits.cc.
 //
 // A Scale object has neither the labels nor the annotations of its StatefulSet. The StatefulSet is not used as the policy's parameter,
 // because the API server permanently stops updating its StatefulSet cache when such a policy is deleted, even if the policy is created
@@ -61,6 +61,7 @@ spec:
     expression: >-
       object != null &&
       oldObject.metadata.?annotations[?'pravegagen.io/permit-replicas'].orValue('') == string(variables.desired) &&
+      oldObject.metadata.?annotations[?'pravegagen.io/permit-from-replicas'].orValue(string(variables.current)) == string(variables.current) &&
       !object.metadata.?annotations[?'pravegagen.io/permit-replicas'].hasValue()
   - name: change
     expression: >-

@@ -9,11 +9,11 @@
 
 #include "commands/adopt.h"
 #include "commands/commands.h"
-#include "commands/next.h"
 #include "commands/status.h"
 #include "commands/tree_text.h"
 #include "definitions/schema.h"
 #include "pravegagen/version.h"
+#include "reconcile/next.h"
 #include "schema/value_text.h"
 
 namespace pvg::capi {

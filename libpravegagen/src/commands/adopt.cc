@@ -7,15 +7,15 @@
 #include <string_view>
 #include <utility>
 
+#include "adoption/adoption.h"
 #include "commands/finding_reports.h"
 #include "commands/tree_text.h"
 #include "compare/difference_text.h"
 #include "compare/object_shapes.h"
 #include "compare/server_defaults.h"
 #include "model/scripts.h"
-#include "plan/adoption.h"
-#include "plan/stage_script.h"
-#include "plan/stage_text.h"
+#include "printers/stage_script.h"
+#include "printers/stage_text.h"
 #include "program/documents.h"
 #include "program/metadata.h"
 #include "program/settings.h"

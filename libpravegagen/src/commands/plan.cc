@@ -10,6 +10,7 @@
 #include "commands/finding_reports.h"
 #include "commands/graph.h"
 #include "commands/tree_text.h"
+#include "compare/workload_change.h"
 #include "effective/server_rules.h"
 #include "model/security.h"
 #include "plan/helm_release.h"
@@ -20,13 +21,14 @@
 #include "plan/rollout.h"
 #include "plan/scale_advice.h"
 #include "plan/server_jobs.h"
-#include "plan/stage_script.h"
-#include "plan/stage_text.h"
-#include "plan/stage_workflow.h"
 #include "plan/teardown.h"
+#include "printers/stage_script.h"
+#include "printers/stage_text.h"
+#include "printers/stage_workflow.h"
 #include "program/defaults.h"
 #include "program/kinds.h"
 #include "resources/spec_access.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -116,6 +118,24 @@ bool has_claims(const std::vector<ComparedObject>& sets, const std::vector<Compa
   return std::any_of(sets.begin(), sets.end(), [&](const ComparedObject& set) { return live.pods_with_claims(set, 0) > 0; });
 }
 
+// A plan does not wait for an expansion, because some storage drivers complete it only when the pod restarts.
+void note_small_claims(const std::vector<ComparedObject>& rendered, const LiveState& live, Stages& stages) {
+  const auto check = [&](const ComparedObject* claim) {
+    if (claim == nullptr) return;
+    const Value& capacity = at(claim->tree, {"status", "capacity", "storage"});
+    const Value& request = at(claim->tree, {"spec", "resources", "requests", "storage"});
+    if (!is_growth({ChangeKind::changed, {}, {}, capacity, request})) return;
+    stages.notes.push_back(concat({"PersistentVolumeClaim/", claim->name, " has ", capacity.string(), " of the requested ",
+                                   request.string(), ". Run `pravegagen status` to see the state of its expansion."}));
+  };
+  for (const ComparedObject& object : rendered) {
+    if (object.kind == "PersistentVolumeClaim") check(live.find(object));
+    for (ServerPod pod{object, object.kind == "StatefulSet" ? live.pods_with_claims(object, 0) : 0}; pod.ordinal-- > 0;) {
+      for (const std::string& claim : pod.claims()) check(pod.live_claim(live, claim));
+    }
+  }
+}
+
 // A tool that has objects of its own undoes the stages, or comes to the end without their waits.
 std::string pause_for(Tool tool) {
   const std::string merge = " After the last stage, merge the change and then ";
@@ -199,6 +219,13 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   }
   plan.findings = change_findings(state, now, state.after, plan.differences);
   FindingReports reports(sources, options, state, now);
+  stages.accepts_missing_pods = reports.accepts(std::string(kAcceptMissingPods));
+  if (state.origin == "operator" || state.origin == "upstream") {
+    stages.notes.emplace_back(
+        "An operator manages this cluster and would undo this plan, which can interrupt a decommission. Edit the custom resources in the "
+        "cluster instead, or stop the operator first.");
+  }
+  if (old == OldState::live) note_small_claims(state.after, LiveState(state.context), stages);
   report_findings(plan.findings, old, reports, stages, diagnostics);
   if (state.ignored_error) {
     stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "commands/previous_state.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 #include "plan/teardown.h"
 
 namespace pvg {

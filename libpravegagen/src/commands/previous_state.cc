@@ -4,8 +4,11 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "operations/guard_permits.h"
 #include "plan/bookie_heirs.h"
+#include "plan/ensemble_size.h"
 #include "plan/live_state.h"
+#include "plan/owners.h"
 #include "plan/restart.h"
 
 namespace pvg {
@@ -100,16 +103,20 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
   state.before = std::move(live.objects);
   state.context = std::move(live.state);
   state.done_jobs = std::move(live.done_jobs);
-  // An unfinished restart is not a difference. A plan finds it in the context and continues it.
+  // The record of an unfinished change is not a difference. A plan finds it in the context and continues it.
   for (ComparedObject& object : state.before) {
     if (Value* annotations = is_workload(object) ? member_at(object.tree, "metadata.annotations") : nullptr) {
-      annotations->erase(kRestartAnnotation);
+      for (const std::string_view key : {kRestartAnnotation, kResizingAnnotation, guard::kPermitReplicas, guard::kPermitFromReplicas}) {
+        annotations->erase(key);
+      }
     }
   }
   // With an explicit namespace, no command of a plan depends on kubectl's context.
   for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs}) {
     if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
   }
+  state.origin = find_origin(state.before, state.after);
+  keep_owners(state.before, state.after);
   state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
   return state;
 }

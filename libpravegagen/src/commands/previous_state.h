@@ -18,6 +18,7 @@ struct PreviousState {
   std::vector<ComparedObject> context;    // See change::Side. For a live state, these are the objects with their status.
   std::vector<ComparedObject> done_jobs;  // Rendered Jobs that have already run and were deleted.
   std::vector<ClusterName> replaced_bookies;
+  std::string_view origin;                  // The result of find_origin() for a live state.
   std::optional<Diagnostic> ignored_error;  // The first validation error of the previous input.
 };
 

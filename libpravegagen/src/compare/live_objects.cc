@@ -61,15 +61,6 @@ constexpr auto kServerMetadata = std::to_array<std::string_view>({
     "uid",
 });
 
-constexpr auto kServerFinalizers = std::to_array<std::string_view>({
-    "foregroundDeletion",
-    "kubernetes.io/pv-protection",
-    "kubernetes.io/pvc-protection",
-    "orphan",
-    "service.k8s.aws/resources",
-    "service.kubernetes.io/load-balancer-cleanup",
-});
-
 // What is chosen where it is left out, by the path of plain keys.
 struct Choice {
   std::string_view type;
@@ -235,7 +226,9 @@ void strip_metadata(Value& metadata, const Value* wanted) {
   }
   Value* finalizers = metadata.find("finalizers");
   if (finalizers == nullptr || !finalizers->is_list()) return;
-  erase_if(finalizers->items(), [](const Value& item) { return item.is_string() && holds(kServerFinalizers, item.string()); });
+  // A finalizer that the manifest does not set belongs to another controller.
+  erase_if(finalizers->items(),
+           [&](const Value& item) { return wanted == nullptr || std::ranges::count(items(at(*wanted, "finalizers")), item) == 0; });
 }
 
 // Members that the wanted value does not have; lists only where they are as long.
@@ -365,7 +358,10 @@ void strip_server_fields(Value& live, const Value& wanted) {
   if (Value* templates = member_at(live, "spec.volumeClaimTemplates"); templates != nullptr && templates->is_list()) {
     for (Value& claim : templates->items()) {
       claim.erase("status");
-      if (Value* metadata = claim.find("metadata")) strip_metadata(*metadata, nullptr);
+      if (Value* metadata = claim.find("metadata")) {
+        const Value own = Value::map({{"finalizers", at(*metadata, "finalizers")}});  // No controller adds finalizers to a template.
+        strip_metadata(*metadata, &own);
+      }
     }
   }
   const std::string kind(live.text_at("kind"));

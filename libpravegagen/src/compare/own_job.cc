@@ -6,9 +6,13 @@
 
 namespace pvg {
 
-ComparedObject own_job(const ComparedObject& workload, OwnJob job) {
+std::string own_job_name(std::string_view instance, std::string_view suffix) {
   constexpr std::size_t kLongestName = 63;  // The name becomes a label value of the pods.
-  std::string name = concat({job.instance.substr(0, kLongestName - job.suffix.size()), job.suffix});
+  return concat({instance.substr(0, kLongestName - suffix.size()), suffix});
+}
+
+ComparedObject own_job(const ComparedObject& workload, OwnJob job) {
+  std::string name = own_job_name(job.instance, job.suffix);
   const Value labels = Value::map({{"app.kubernetes.io/component", job.component},
                                    {"app.kubernetes.io/instance", job.instance},
                                    {"app.kubernetes.io/managed-by", "pravegagen"}});

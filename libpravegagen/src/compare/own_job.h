@@ -22,4 +22,6 @@ struct OwnJob {
 // The Job runs in the namespace of the workload, and its pod is derived from the workload's pods.
 [[nodiscard]] ComparedObject own_job(const ComparedObject& workload, OwnJob job);
 
+[[nodiscard]] std::string own_job_name(std::string_view instance, std::string_view suffix);
+
 }  // namespace pvg

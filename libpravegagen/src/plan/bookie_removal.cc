@@ -1,28 +1,60 @@
 #include "plan/bookie_removal.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
-#include "plan/guard_permits.h"
-#include "plan/kubectl.h"
-#include "plan/server_jobs.h"
+#include "operations/guard_permits.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "plan/server_settings.h"
 
 namespace pvg {
 
 namespace {
 
+constexpr std::string_view kDraining = "pravegagen.io/draining";
 constexpr std::string_view kDecommissioned = "pravegagen.io/decommissioned";
 
-// Whether the live Job belongs to an earlier bookie with the same ordinal.
-bool is_of_earlier_bookie(const ComparedObject& job, const ServerPod& pod, const LiveState& live) {
-  const ComparedObject* old = live.find(job);
-  if (old == nullptr) return false;
+std::vector<const ComparedObject*> live_claims(const ServerPod& pod, const LiveState& live) {
+  std::vector<const ComparedObject*> out;
   for (const std::string& name : pod.claims()) {
-    const ComparedObject* claim = pod.live_claim(live, name);
-    if (claim != nullptr && is_created_before(*old, *claim)) return true;
+    if (const ComparedObject* claim = pod.live_claim(live, name)) out.push_back(claim);
   }
-  return false;
+  return out;
+}
+
+// All PVCs are searched, because a later change can have added a volume.
+const ComparedObject* marked_claim(const ServerPod& pod, std::string_view mark, const LiveState& live) {
+  for (const ComparedObject* claim : live_claims(pod, live)) {
+    if (!annotation_text(claim->tree, mark).empty()) return claim;
+  }
+  return nullptr;
+}
+
+void add_mark(const ServerPod& pod, std::string_view mark, std::vector<Action>& actions) {
+  if (pod.claims().empty()) return;
+  actions.push_back(steps::annotate("Record that " + pod.name() + (mark == kDraining ? " is being drained" : " is decommissioned"),
+                                    named_claim(pod.set.namespace_, pod.claims().back()), mark, "true"));
+  actions.back().is_irreversible = mark == kDecommissioned;
+}
+
+// A Job that is older than one of the PVCs belongs to an earlier bookie with the same ordinal.
+bool has_copied_all(const ServerPod& pod, const LiveState& live) {
+  const ComparedObject* job = pod.live_job(live, "decommission");
+  return job != nullptr && is_condition_true(job->tree, "Complete") &&
+         std::ranges::none_of(live_claims(pod, live), [&](const ComparedObject* claim) { return is_created_before(*job, *claim); });
+}
+
+void delete_live_jobs(const ServerPod& pod, std::initializer_list<std::string_view> purposes, const LiveState& live,
+                      std::vector<Action>& actions) {
+  for (const std::string_view purpose : purposes) {
+    if (const ComparedObject* job = pod.live_job(live, purpose)) actions.push_back(steps::remove_with_pods(*job));
+  }
+}
+
+void require_removed(const ServerPod& pod, std::size_t first, std::vector<Action>& actions) {
+  for (std::size_t i = first; i < actions.size(); ++i) actions[i].preconditions.removed_pod = {pod.set.name, pod.ordinal};
 }
 
 // If the node of a pod is gone, only a forced deletion removes the pod.
@@ -32,68 +64,118 @@ bool may_be_stuck(const ServerPod& pod, const LiveState& live) {
   return set != nullptr && !(at(set->tree, {"status", "replicas"}) == at(set->tree, {"status", "readyReplicas"}));
 }
 
-Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const ComparedObject& job, const LiveState& live) {
-  const ComparedObject& set = removal.set;
+void drain_and_stop(const ServerPod& pod, std::vector<ReadyPods> remaining, const LiveState& live, std::vector<Action>& actions) {
+  delete_live_jobs(pod, {"decommission"}, live, actions);
+  // A pod that was created after its drain is writable again.
+  const ComparedObject* previous = pod.live_job(live, "drain");
+  const ComparedObject* running = pod.live_pod(live);
+  const bool is_stale =
+      previous != nullptr && running != nullptr && is_condition_true(previous->tree, "Complete") && is_created_before(*previous, *running);
+  run_server_job(drain_job(pod), "makes " + pod.name() + " read-only and copies its ledgers to other bookies", is_stale, actions);
+  guard::scale_down(pod.set, pod.ordinal + 1, pod.ordinal, actions);
+  actions.back().preconditions.ready_pods = std::move(remaining);
+}
+
+Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const LiveState& live) {
   const bool has_pod = pod.ordinal < removal.pods;
-  const ComparedObject drain = drain_job(pod);
   Stage stage;
   stage.title =
       has_pod ? "Decommission bookie " + pod.name() : "Finish decommissioning bookie " + pod.name() + ", whose pod is already deleted";
-  stage.component = "bookie";
+  stage.component = component_text(Component::bookie);
   stage.risk = Risk::disruptive;
   stage.notes.emplace_back(kClosesLedgersNote);
+  std::vector<Action>& actions = stage.actions;
+  std::vector<ReadyPods> remaining = removal.peers;
+  if (has_pod && removal.to > 0) remaining.push_back({pod.set.name, removal.to, true});
+  for (const ReadyPods& pods : remaining) {
+    actions.push_back(steps::none_missing(pod.set.namespace_, pods));
+    if (pods.set == pod.set.name) actions.back().what = "Wait for the pods that remain in " + title_of(pod.set) + " to be ready";
+  }
+  const bool was_retired = is_retired(pod, live);
+  add_mark(pod, was_retired ? kDecommissioned : kDraining, actions);
+  delete_live_jobs(pod, {"restore", "retire"}, live, actions);
+  if (was_retired)
+    stage.notes.emplace_back("This bookie returned after its decommission. It cannot keep its volumes, because its cookie can be deleted.");
   if (has_pod) {
     stage.notes.emplace_back(
         "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before it "
-        "stops are "
-        "under-replicated until the last Job has copied them.");
-    if (removal.to > 0) {
-      stage.actions.push_back(kubectl::none_missing(set, removal.to));
-      stage.actions.back().what = "Wait for the pods that remain in " + kubectl::title_of(set) + " to be ready";
-    }
-    kubectl::run_job(drain, "makes " + pod.name() + " read-only and copies its ledgers to other bookies", kLedgerCopyTime, stage.actions);
-    guard::scale_down(set, pod.ordinal, stage.actions);
+        "stops are under-replicated until the last Job has copied them.");
+    drain_and_stop(pod, std::move(remaining), live, actions);
   }
-  if (may_be_stuck(pod, live)) stage.actions.push_back(kubectl::delete_pod(set, pod.ordinal, true));
-  stage.actions.push_back(kubectl::pod_gone(set, pod.ordinal));
-  stage.actions.push_back(kubectl::remove(drain));
-  const std::string purpose = "copies any remaining ledgers and deletes the cookie of " + pod.name();
-  if (live.find(job) != nullptr && (has_pod || is_of_earlier_bookie(job, pod, live))) {
-    rerun_job(job, purpose, stage.actions);
-  } else {
-    kubectl::run_job(job, purpose, kLedgerCopyTime, stage.actions);
-  }
+  const std::size_t stopped = actions.size();
+  if (may_be_stuck(pod, live)) actions.push_back(steps::delete_pod(pod.set, pod.ordinal, true));
+  actions.push_back(steps::pod_gone(pod.set, pod.ordinal));
+  actions.push_back(steps::remove(drain_job(pod)));
+  const ComparedObject* previous = pod.live_job(live, "decommission");
+  run_server_job(stopped_bookie_job(pod), "copies any remaining ledgers of " + pod.name(),
+                 previous != nullptr && (has_pod || is_condition_true(previous->tree, "Complete")), actions);
+  require_removed(pod, stopped, actions);
   return stage;
+}
+
+// The bookie can have run again since its decommission, so a Job checks the ledgers directly before the first PVC is deleted. That PVC is
+// the journal, without which the bookie cannot return under its ID.
+void retire(const ServerPod& pod, bool has_pod, const LiveState& live, std::vector<Action>& actions) {
+  const std::size_t first = actions.size();
+  const std::vector<std::string> claims = pod.claims();
+  const bool has_begun = !has_pod && marked_claim(pod, kDecommissioned, live) != nullptr && pod.live_claim(live, claims.front()) == nullptr;
+  const ComparedObject job = retire_job(pod);
+  if (!has_begun) {
+    add_mark(pod, kDecommissioned, actions);
+    run_server_job(job, "checks that no ledger lists " + pod.name() + " and deletes its cookie", false, actions);
+  }
+  actions.push_back(steps::remove(stopped_bookie_job(pod)));
+  for (const std::string& claim : claims) {
+    if (!has_begun || pod.live_claim(live, claim) != nullptr) actions.push_back(steps::remove_claim(pod.set, pod.ordinal, claim));
+    if (claim == claims.front()) actions.push_back(steps::remove(job));
+  }
+  require_removed(pod, first, actions);
 }
 
 }  // namespace
 
-std::optional<ComparedObject> decommission_job(const ComparedObject& set, std::int64_t ordinal) {
-  if (!is_bookies(set)) return std::nullopt;
-  return stopped_bookie_job({set, ordinal});
+// The decommission Job of an earlier release deletes the cookie itself. That release does not mark the drain.
+bool is_retired(const ServerPod& pod, const LiveState& live) {
+  return marked_claim(pod, kDecommissioned, live) != nullptr ||
+         (has_copied_all(pod, live) && marked_claim(pod, kDraining, live) == nullptr);
 }
 
-// The journal PVC is deleted before the mark is set. If it exists, the mark belongs to an earlier bookie.
-bool is_marked_decommissioned(const ComparedObject& set, std::int64_t ordinal, const LiveState& live) {
-  const ServerPod pod{set, ordinal};
-  const std::vector<std::string> claims = pod.claims();
-  const ComparedObject* last = claims.empty() ? nullptr : pod.live_claim(live, claims.back());
-  return last != nullptr && !at(last->tree, {"metadata", "annotations", kDecommissioned}).is_null() &&
-         (claims.size() == 1 || pod.live_claim(live, claims.front()) == nullptr);
+bool stop_removal(const ServerPod& pod, const LiveState& live, std::vector<Action>& actions) {
+  const bool is_marked = marked_claim(pod, kDraining, live) != nullptr;
+  if (pod.live_job(live, "drain") == nullptr && pod.live_job(live, "decommission") == nullptr) return is_marked;
+  if (!is_marked) add_mark(pod, kDraining, actions);
+  delete_live_jobs(pod, {"restore", "drain", "decommission"}, live, actions);
+  return true;
+}
+
+Stage writable_stage(const ServerPod& pod, const ComparedObject& client, const LiveState& live) {
+  Stage stage;
+  stage.title = "Make bookie " + pod.name() + " writable again";
+  stage.component = component_text(Component::bookie);
+  const ComparedObject job = restore_job({client, pod.ordinal});
+  stage.actions.push_back(steps::pod_ready(pod.set, pod.ordinal));
+  steps::run_job(job, "ends the read-only state that the drain has set", std::chrono::minutes(30), stage.actions);
+  if (!pod.claims().empty()) {
+    const ComparedObject* marked = marked_claim(pod, kDraining, live);
+    const ComparedObject claim = named_claim(pod.set.namespace_, marked == nullptr ? pod.claims().back() : marked->name);
+    stage.actions.push_back(steps::annotate("Record that " + pod.name() + " is writable", claim, kDraining, {}));
+  }
+  stage.actions.push_back(steps::remove(job));
+  return stage;
 }
 
 void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Stage& stage) {
   if (!is_bookies(set)) return;
-  kubectl::run_job(recovery_delay_job(set, seconds), "stores the new lostBookieRecoveryDelay in ZooKeeper", std::chrono::minutes(30),
-                   stage.actions);
+  steps::run_job(recovery_delay_job(set, seconds), "stores the new lostBookieRecoveryDelay in ZooKeeper", std::chrono::minutes(30),
+                 stage.actions);
 }
 
-void see_copies(const ComparedObject& set, std::vector<Action>& actions) {
-  if (is_bookies(set)) kubectl::run_job(await_replication_job(set), "waits until no ledger is under-replicated", kLedgerCopyTime, actions);
+void await_replication(const ComparedObject& set, std::vector<Action>& actions) {
+  if (is_bookies(set)) run_server_job(await_replication_job(set), "waits until no ledger is under-replicated", false, actions);
 }
 
-void forget_copies(const ComparedObject& set, std::vector<Action>& actions) {
-  if (is_bookies(set)) actions.push_back(kubectl::remove(await_replication_job(set)));
+void delete_replication_job(const ComparedObject& set, std::vector<Action>& actions) {
+  if (is_bookies(set)) actions.push_back(steps::remove(await_replication_job(set)));
 }
 
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages) {
@@ -101,7 +183,7 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
   if (!is_bookies(set)) {
     stages.blockers.push_back({Risk::forbidden,
                                Code::fewer_bookies,
-                               kubectl::title_of(set),
+                               title_of(set),
                                {},
                                "cannot decommission these bookies, because their pods have no container named \"bookie\"",
                                "restore the name of the container, or decommission the bookies manually"});
@@ -109,34 +191,22 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
   }
   Stage last;
   last.title = "Delete the PVCs of the bookies decommissioned from " + set.name;
-  last.component = "bookie";
+  last.component = component_text(Component::bookie);
   last.risk = Risk::irreversible;
-  last.notes.push_back(
+  last.notes.emplace_back(
       "The data on these PVCs has been re-replicated. The PVCs are deleted because a new bookie cannot join the cluster with these old "
       "volumes.");
-  see_copies(set, last.actions);
+  await_replication(set, last.actions);
   for (std::int64_t ordinal = removal.from - 1; ordinal >= removal.to; --ordinal) {
     const ServerPod pod{set, ordinal};
-    const ComparedObject job = stopped_bookie_job(pod);
-    const std::vector<std::string> claims = pod.claims();
-    if (ordinal < removal.pods ||
-        (!is_marked_decommissioned(set, ordinal, live) && (!live.is_complete(job) || is_of_earlier_bookie(job, pod, live)))) {
-      stages.stages.push_back(removal_stage(removal, pod, job, live));
-      // --from can skip that stage, and the auditor does not mark ledgers as under-replicated during lostBookieRecoveryDelay.
-      if (!claims.empty()) last.actions.insert(last.actions.begin(), kubectl::was_complete(job, claims.front()));
-    }
-    // A resumed plan finds this bookie by its PVCs, so the Job is deleted while one of them still exists. That PVC then records the result.
-    std::vector<Action> deletions;
-    for (const std::string& claim : claims) deletions.push_back(kubectl::remove_claim(set.namespace_, claim));
-    deletions.insert(deletions.end() - (claims.empty() ? 0 : 1), kubectl::remove(job));
-    if (!claims.empty()) {
-      const ComparedObject claim{"v1", "PersistentVolumeClaim", set.namespace_, claims.back(), nullptr, {}};
-      deletions.insert(deletions.end() - 2, guard::mark("Record that " + pod.name() + " is decommissioned", claim, kDecommissioned));
-    }
-    last.actions.insert(last.actions.end(), deletions.begin(), deletions.end());
+    const bool has_pod = ordinal < removal.pods;
+    const bool is_copied = is_retired(pod, live) || has_copied_all(pod, live);
+    if (!has_pod && !is_copied && live_claims(pod, live).empty()) continue;
+    if (has_pod || !is_copied || pod.live_pod(live) != nullptr) stages.stages.push_back(removal_stage(removal, pod, live));
+    retire(pod, has_pod, live, last.actions);
   }
   if (removal.settled) last.actions.push_back(*removal.settled);
-  forget_copies(set, last.actions);
+  delete_replication_job(set, last.actions);
   stages.stages.push_back(std::move(last));
 }
 

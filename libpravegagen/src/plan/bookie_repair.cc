@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "plan/gates.h"
-#include "plan/kubectl.h"
 #include "plan/server_jobs.h"
 #include "plan/workload_steps.h"
 
@@ -16,7 +17,9 @@ bool updates_on_delete(const ComparedObject& set) { return at(set.tree, {"spec",
 
 // The new pod template must work in the existing StatefulSet, with its existing PVCs.
 bool is_repairable(const Change& change) {
-  if (change.before == nullptr || change.after->node->component != Component::bookie || updates_on_delete(*change.after)) return false;
+  if (change.before == nullptr || updates_on_delete(*change.after) || !replicas_of(*change.after)) return false;
+  const bool is_parallel = change.before->kind == "StatefulSet" && !is_ordered(*change.before);
+  if (change.after->node->component != Component::bookie && !is_parallel) return false;
   const ObjectDifference& difference = *change.difference;
   return !changes_field(difference, "spec.selector") && !changes_field(difference, "spec.serviceName") &&
          claim_templates(*change.before) == claim_templates(*change.after) &&
@@ -27,16 +30,19 @@ bool needs_repair(const Change& change, const LiveState& live) {
   const ComparedObject* set = is_repairable(change) ? live.find(*change.before) : nullptr;
   const bool is_held = is_held_for_repair(change);
   if (set == nullptr || (!is_held && !changes_field(*change.difference, "spec.template"))) return false;
-  for (std::int64_t i = 0; i < replicas_of(*set).value_or(1); ++i) {
+  bool follows_ready_pod = false;
+  for (std::int64_t i = replicas_of(*set).value_or(1) - 1; i >= 0; --i) {
     const ServerPod server{*set, i};
+    follows_ready_pod = follows_ready_pod || server.is_ready(live);
     if (server.is_ready(live)) continue;
     if (is_held) return true;
     const ComparedObject* pod = server.live_pod(live);
     if (pod == nullptr) continue;
-    // A rolling update starts with the pod that the previous update broke, so that pod needs no special order.
-    const bool is_updated =
-        at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) == at(set->tree, {"status", "updateRevision"});
-    if (is_updated && live.is_between_revisions(*set)) continue;
+    // A rolling update starts at the highest ordinal. It replaces a pod that the previous update broke first only if no higher pod is
+    // ready.
+    const bool is_updated = has_latest_revision(pod->tree, set->tree) && live.is_between_revisions(*set);
+    if (is_updated && follows_ready_pod) return true;
+    if (is_updated || change.after->node->component != Component::bookie) continue;
     for (const Value& container : items(at(pod->tree, {"status", "containerStatuses"}))) {
       const Value& restarts = at(container, "restartCount");
       if (restarts.kind() == Kind::integer && restarts.integer() > 0) return true;
@@ -66,15 +72,15 @@ bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& sta
       for (const std::string_view field : {"podManagementPolicy", "volumeClaimTemplates"}) {
         if (const Value* immutable = at(change.before->tree, "spec").find(field)) spec.set(field, *immutable);
       }
-      stage.actions.push_back(kubectl::change(set, std::move(held)));
+      stage.actions.emplace_back(steps::change(set, std::move(held))).preconditions.replicas = {replicas};
     }
-    stage.actions.push_back(kubectl::delete_broken(set, replicas));
-    wait_for_all_pods(set, replicas, stage.gates);
+    stage.actions.push_back(steps::delete_broken(set, replicas));
+    stage.gates.push_back(steps::none_missing(set.namespace_, {set.name, replicas, true}));
   }
   if (!repairs) return false;
   stage.title = "Update the crash-looping pods among " + group_title(group.component, *group.origin);
   stage.risk = std::max(stage.risk, Risk::rolling);
-  stage.notes.emplace_back("The bookies keep their PVCs. Ready bookies keep running until the next stage.");
+  stage.notes.emplace_back("The pods keep their PVCs. Ready pods keep running until the next stage.");
   stage.rollback.clear();
   return true;
 }

@@ -1,5 +1,7 @@
 #include "plan/continuation.h"
+#include "operations/steps.h"
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
@@ -8,28 +10,27 @@ namespace pvg {
 
 namespace {
 
-ComparedObject object_of(const Step& step, Value tree = {}) {
-  return {step.api_version, step.kind, step.namespace_, step.name, nullptr, std::move(tree)};
-}
-
-// kubectl::run_job's: one of an earlier time goes, then it is made, then it is waited for.
+// steps::run_job() deletes a previous Job and then creates it. Both actions are dropped if the live Job does the same work.
 void keep_jobs(const LiveState& live, std::vector<Action>& actions) {
   for (std::size_t i = 0; i + 1 < actions.size(); ++i) {
-    const Step& step = actions[i].step;
-    const Action& next = actions[i + 1];
-    const bool is_made_anew = step.operation == Operation::remove && step.kind == "Job" && next.step.operation == Operation::apply;
-    if (!is_made_anew || !live.is_under_way(object_of(step, next.manifests.front()))) continue;
+    if (!actions[i].is<op::Delete>() || actions[i].object.kind != "Job" || !actions[i + 1].is<op::Apply>()) continue;
+    ComparedObject job = named_object(actions[i].object);
+    job.tree = actions[i + 1].manifests()->objects.front();
+    if (!live.is_under_way(job)) continue;
     const auto at = actions.begin() + static_cast<std::ptrdiff_t>(i);
     actions.erase(at, at + 2);
   }
 }
 
 // Without this, a client that stops after every write would repeat the annotation and never reach the next action.
-bool sets_existing_annotation(const LiveState& live, const Step& step) {
-  const Value::Map& annotations = members(at(step.details, {"patch", "metadata", "annotations"}));
-  const ComparedObject* object = annotations.size() == 1 ? live.find(object_of(step)) : nullptr;
-  return object != nullptr && !annotations.front().value.is_null() &&
-         at(object->tree, {"metadata", "annotations", annotations.front().key}) == annotations.front().value;
+bool sets_existing_annotations(const LiveState& live, const Action& action) {
+  const auto* patch = std::get_if<op::Patch>(&action.operation);
+  const ComparedObject* object = live.find(named_object(action.object));
+  if (patch == nullptr || object == nullptr) return false;
+  const Value::Map& annotations = members(at(patch->patch, {"metadata", "annotations"}));
+  return !annotations.empty() && std::ranges::all_of(annotations, [&](const Member& one) {
+    return !one.value.is_null() && at(object->tree, {"metadata", "annotations", one.key}) == one.value;
+  });
 }
 
 }  // namespace
@@ -37,18 +38,18 @@ bool sets_existing_annotation(const LiveState& live, const Step& step) {
 void continue_from(const LiveState& live, Stages& stages) {
   if (!stages.stages.empty()) {
     std::vector<Action>& actions = stages.stages.front().actions;
+    std::erase_if(actions, [&](const Action& action) { return sets_existing_annotations(live, action); });
     keep_jobs(live, actions);
-    std::erase_if(actions, [&](const Action& action) { return sets_existing_annotation(live, action.step); });
   }
   std::set<std::string> gone;  // who has the name later is another one
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
       for (Action& action : *actions) {
-        const ComparedObject object = object_of(action.step);
+        const ComparedObject object = named_object(action.object);
         const std::string key = object_key(object);
         // An earlier stage can replace a pod, so its UID would be outdated.
-        if (!gone.contains(key) && object.kind != "Pod") action.step.uid = live.uid_of(object);
-        if (action.step.operation == Operation::remove || action.step.operation == Operation::orphan) gone.insert(key);
+        if (!gone.contains(key) && object.kind != "Pod") action.object.uid = live.uid_of(object);
+        if (action.is<op::Delete>() || action.is<op::Orphan>()) gone.insert(key);
       }
     }
   }

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "compare/object_difference.h"
+#include "operations/stages.h"
 #include "plan/live_state.h"
-#include "plan/stages.h"
 
 namespace pvg {
 

@@ -6,40 +6,23 @@
 #include <vector>
 
 #include "compare/workload_change.h"
-#include "model/scripts.h"
-#include "model/shell_template.h"
-#include "plan/kubectl.h"
+#include "operations/steps.h"
 #include "text/trim.h"
 
 namespace pvg {
 
-namespace {
-
-void prepend_actions(std::vector<Action> actions, Stage& stage) {
-  stage.actions.insert(stage.actions.begin(), std::make_move_iterator(actions.begin()), std::make_move_iterator(actions.end()));
-}
-
-}  // namespace
-
-void wait_for_all_pods(const ComparedObject& set, std::int64_t replicas, std::vector<Action>& actions) {
-  constexpr std::string_view kScript =
-#include "shell/rollout-wait-for-peer.sh.inc"
-      ;
-  if (replicas == 0) return;
-  const ShellWords words = {{"__KUBECTL__", kubectl::command(set.namespace_, {})},
-                            {"__SET__", scripts::quoted(set.name)},
-                            {"__REPLICAS__", std::to_string(replicas)}};
-  actions.push_back({"Wait for all pods of " + kubectl::title_of(set) + " to be ready",
-                     shell_command(kScript, words),
-                     {},
-                     kubectl::command(set.namespace_, {"get", kubectl::name_of(set)}),
-                     {Operation::wait,
-                      set.api_version,
-                      set.kind,
-                      set.namespace_,
-                      set.name,
-                      {},
-                      Value::map({{"until", "noneMissing"}, {"replicas", replicas}, {"strict", true}})}});
+void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stage) {
+  for (std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
+    for (Action& action : *actions) {
+      if (action.object.title() != title_of(set)) continue;
+      // These two operations check the pods of their own StatefulSet themselves.
+      const bool deletes_pods = action.is<op::ReplacePods>() || action.is<op::Restart>();
+      const auto* patch = std::get_if<op::Patch>(&action.operation);
+      const bool changes_spec =
+          patch != nullptr ? patch->patch.find("spec") != nullptr : action.is<op::Change>() || action.is<op::Orphan>();
+      if (deletes_pods ? pods.set != set.name : changes_spec) action.preconditions.ready_pods.push_back(pods);
+    }
+  }
 }
 
 std::string peer_key(const ComparedObject& set) {
@@ -55,7 +38,13 @@ std::int64_t current_replicas(const ComparedObject& workload, const RolloutState
 }
 
 void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::int64_t replicas, const RolloutState& state, Stage& stage) {
-  std::vector<Action> first = {kubectl::none_missing(set, replicas)};
+  std::vector<Action> first;
+  const auto await = [&](const ReadyPods& pods) {
+    if (pods.replicas == 0) return;
+    first.push_back(steps::none_missing(set.namespace_, pods));
+    require_ready(set, pods, stage);
+  };
+  await({set.name, replicas});
   for (auto [entry, end] = state.peers.equal_range(peer_key(set)); entry != end; ++entry) {
     const ComparedObject& peer = *entry->second;
     if (&peer == &set) continue;
@@ -63,29 +52,29 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
     // If a bad change has stalled several zones, each of them would wait for the others indefinitely.
     if (is_pending && state.changes.contains(&peer) && state.live.is_stalled(peer) && state.live.is_stalled(set)) continue;
     const std::string problem = is_pending ? state.live.unsettled(peer) : std::string();
-    if (!problem.empty()) stage.notes.push_back("This stage waits for " + kubectl::title_of(peer) + ": " + problem + ".");
-    wait_for_all_pods(peer, current_replicas(peer, state), first);
+    if (!problem.empty()) stage.notes.push_back("This stage waits for " + title_of(peer) + ": " + problem + ".");
+    await({peer.name, current_replicas(peer, state), true});
   }
   if (set.node->component == Component::bookie && !state.live.is_between_revisions(set)) {
-    see_copies(client, first);
-    forget_copies(client, stage.actions);
+    await_replication(client, first);
+    delete_replication_job(client, stage.actions);
   }
-  prepend_actions(std::move(first), stage);
+  stage.actions.insert(stage.actions.begin(), first.begin(), first.end());
 }
 
 void note_only_pod(const ComparedObject& workload, std::int64_t replicas, const RolloutState& state, Stage& stage) {
   if (workload.kind != "StatefulSet" || replicas != 1 || state.peers.count(peer_key(workload)) > 1) return;
   stage.risk = std::max(stage.risk, Risk::disruptive);
-  stage.notes.push_back(kubectl::title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
+  stage.notes.push_back(title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
 }
 
-void gate_removal(const ComparedObject& set, const RolloutState& state, Stage& stage) {
-  std::vector<Action> first;
+std::vector<ReadyPods> remaining_peers(const ComparedObject& set, const RolloutState& state) {
+  std::vector<ReadyPods> out;
   for (auto [entry, end] = state.peers.equal_range(peer_key(set)); entry != end; ++entry) {
     const ComparedObject& peer = *entry->second;
-    if (peer.name != set.name && state.after.find(peer) != nullptr) wait_for_all_pods(peer, replicas_of(peer).value_or(1), first);
+    if (peer.name != set.name && state.after.find(peer) != nullptr) out.push_back({peer.name, replicas_of(peer).value_or(1), true});
   }
-  prepend_actions(std::move(first), stage);
+  return out;
 }
 
 }  // namespace pvg

@@ -10,11 +10,14 @@
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "graph/images.h"
+#include "operations/guard_permits.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "plan/bookie_repair.h"
+#include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
-#include "plan/guard_permits.h"
-#include "plan/kubectl.h"
+#include "plan/placement_order.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
@@ -28,12 +31,6 @@ namespace {
 
 bool is_bookie_config(const ComparedObject& object) {
   return object.kind == "ConfigMap" && object.node->component == Component::bookie && object.node->role == Role::config_map;
-}
-
-std::string listed(const std::vector<Change>& changes) {
-  std::string out;
-  for (const Change& change : changes) out.append(out.empty() ? "" : ", ").append(kubectl::title_of(*change.after));
-  return out;
 }
 
 bool names_apache_bookkeeper(const std::string& image) {
@@ -82,8 +79,16 @@ std::string supports_title(const Group& group) {
 // Rollback steps are built like forward steps, so their descriptions must be changed to say that they apply the previous manifest.
 void describe_rollback(std::vector<Action>& actions) {
   for (Action& action : actions) {
-    if (action.step.operation == Operation::change) action.what = "Restore the previous " + action.step.kind + "/" + action.step.name;
+    if (action.is<op::Change>()) action.what = "Restore the previous " + action.object.title();
   }
+}
+
+// The update of a StatefulSet requires the planned replica count, because it would otherwise stop the pods that another program has added.
+Action change_from(const ComparedObject& workload, std::optional<std::int64_t> from) {
+  Action action = steps::change(workload, workload.tree);
+  const std::optional<std::int64_t> to = replicas_of(workload);
+  if (workload.kind == "StatefulSet" && from && to) action.preconditions.replicas = from == to ? std::vector{*to} : std::vector{*from, *to};
+  return action;
 }
 
 class GroupPlanner {
@@ -100,6 +105,7 @@ class GroupPlanner {
       if (first.actions.empty()) return;
       first.title = is_reissued ? "Reissue the certificate of " + group_title(group.component, *group.origin) : supports_title(group);
       if (is_reissued) first.rollback.clear();  // Restoring the Certificate would not restart the servers.
+      if (resized_) first.gates.push_back(*resized_);
       state_.out.stages.push_back(std::move(first));
       return;
     }
@@ -110,12 +116,14 @@ class GroupPlanner {
     has_repair_ = add_bookie_repair(group, state_, first);
     if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
     for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
+    if (resized_) state_.out.stages.back().gates.push_back(*resized_);
     if (expands) forbid_expansion(group);
   }
 
   void add_left_claims(const ComparedObject& ensemble, std::int64_t members) {
     Stage claims = left_claims(ensemble, members, group_title(Component::zookeeper, *ensemble.node->origin));
-    const std::vector<Action> votes = size_actions(ensemble);
+    std::vector<Action> votes;
+    store_size(ensemble, state_, votes);
     claims.actions.insert(claims.actions.begin(), votes.begin(), votes.end());
     state_.out.stages.push_back(std::move(claims));
   }
@@ -131,52 +139,50 @@ class GroupPlanner {
 
   // Everything but workloads, in its order; what cannot be changed in place is taken away first.
   void add_supports(const Group& group, Stage& stage) {
-    std::vector<Change> applied;
+    std::vector<const ComparedObject*> applied;
+    bool expands = false;
     std::vector<Change> changed;
     std::vector<Change> restored;
     if (group.component == Component::bookie) change_recovery_delay(group, stage);  // the ConfigMap says that it is still to be done
     for (const Change& change : group.supports) {
       stage.risk = std::max(stage.risk, risk_of(change));
       const bool is_recreated = change.before != nullptr && fixed_change(*change.difference) == NewValue::recreate;
-      if (is_recreated) stage.actions.push_back(kubectl::remove(*change.after));
+      if (is_recreated) stage.actions.push_back(steps::remove_for(*change.after));
       // A claim never shrinks, so there is no way back.
       const bool grows =
           change.after->kind == "PersistentVolumeClaim" && change.before != nullptr && changes_field(*change.difference, "spec.resources");
       if (grows) stage.notes.emplace_back(kExpansionNote);
       if (change.before != nullptr && !is_recreated && !grows) restored.push_back({change.difference, change.before, change.before});
-      (change.before == nullptr || is_recreated || is_data(*change.after) ? applied : changed).push_back(change);
+      expands = expands || grows;
+      if (change.before == nullptr || is_recreated || is_data(*change.after)) {
+        applied.push_back(change.after);
+      } else {
+        changed.push_back(change);
+      }
     }
-    if (!applied.empty()) stage.actions.push_back(kubectl::apply(applied.front().after->namespace_, listed(applied), trees(applied)));
+    if (!applied.empty()) stage.actions.emplace_back(steps::apply(applied)).is_irreversible = expands;
     add_change(changed, stage.actions);
     add_change(restored, stage.rollback);
     describe_rollback(stage.rollback);
-    if (group.component == Component::zookeeper) tell_new_size(group, stage);
+    if (group.component == Component::zookeeper) store_new_size(group, stage);
   }
 
-  // Members compare their numbers with the size of the ensemble before they stop.
-  void tell_new_size(const Group& group, Stage& stage) const {
-    const auto scaled = std::find_if(group.workloads.begin(), group.workloads.end(), [](const Change& change) {
-      return change.before != nullptr && replicas_of(*change.before) != replicas_of(*change.after);
-    });
-    if (!group.has_size_job && scaled == group.workloads.end()) return;
-    const std::vector<Action> actions = scaled == group.workloads.end() ? run_size_job(group.origin) : size_actions(*scaled->after);
-    stage.actions.insert(stage.actions.end(), actions.begin(), actions.end());
-  }
-
-  [[nodiscard]] std::vector<Action> run_size_job(const Document* origin) const {
-    std::vector<Action> out;
-    for (const ComparedObject* job : state_.made_of.at(origin)) {
-      if (job->node->role != Role::size_job) continue;
-      kubectl::run_job(*job, "stores the ensemble size in ZooKeeper", std::chrono::minutes(30), out);
+  void store_new_size(const Group& group, Stage& stage) {
+    const ComparedObject* ensemble = first_of(group, is_workload);
+    if (ensemble == nullptr || (!group.has_size_job && group.workloads.empty())) return;
+    const ComparedObject* before = state_.before.find(*ensemble);
+    if (before != nullptr && (replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
+      resized_ = begin_resize(*ensemble, state_, stage.actions);
+    } else if (group.has_size_job || (before == nullptr && orphaned_pods(*ensemble) > 0)) {
+      store_size(*ensemble, state_, stage.actions);
     }
-    return out;
   }
 
-  // By the Job that the ensemble has for it, or by a member.
-  [[nodiscard]] std::vector<Action> size_actions(const ComparedObject& ensemble) const {
-    std::vector<Action> out = run_size_job(ensemble.node->origin);
-    if (out.empty()) out.push_back(tell_size(ensemble));
-    return out;
+  // A plan that is interrupted while it recreates a StatefulSet leaves the pods running. Returns one more than their highest ordinal.
+  [[nodiscard]] std::int64_t orphaned_pods(const ComparedObject& set) const {
+    std::int64_t count = state_.live.pods_with_claims(set, 0);
+    while (count > 0 && ServerPod{set, count - 1}.live_pod(state_.live) == nullptr) --count;
+    return count;
   }
 
   void change_recovery_delay(const Group& group, Stage& stage) const {
@@ -193,18 +199,16 @@ class GroupPlanner {
     }
   }
 
-  static std::vector<Value> trees(const std::vector<Change>& changes) {
-    std::vector<Value> out;
-    for (const Change& change : changes) out.push_back(change.after->tree);
-    return out;
+  static void add_change(const std::vector<Change>& changes, std::vector<Action>& actions) {
+    for (const Change& change : changes) actions.push_back(steps::change(*change.after, change.after->tree));
   }
 
-  static void add_change(const std::vector<Change>& changes, std::vector<Action>& actions) {
-    for (const Change& change : changes) actions.push_back(kubectl::change(*change.after, change.after->tree));
+  [[nodiscard]] bool lacks_new_claims(const ComparedObject& set) const {
+    return std::ranges::any_of(claim_templates(set), [&](const std::string& one) { return !state_.live.has_claim(set, one, 0); });
   }
 
   void add_workload(const Group& group, const Change& change, Stage stage) {
-    const std::string name = kubectl::title_of(*change.after);
+    const std::string name = title_of(*change.after);
     state_.changed.insert(change.after);
     if (change.before == nullptr) {
       state_.out.expected.push_back(expected_new(*change.after));
@@ -216,8 +220,16 @@ class GroupPlanner {
             "The new bookies run alongside the old ones until those are decommissioned. By default, all bookies of one BookkeeperCluster, "
             "old or new, need separate nodes.");
       }
-      stage.actions.push_back(kubectl::apply(change.after->namespace_, name, {change.after->tree}));
-      add_gate(*change.after, true, replicas_of(*change.after), stage);
+      ComparedObject set = *change.after;
+      if (const std::int64_t pods = orphaned_pods(set); group.component == Component::bookie && pods > desired_replicas(set.tree)) {
+        set.tree = with(set, "spec.replicas", pods);
+        remove_bookies(*change.after, pods);
+      }
+      stage.actions.push_back(steps::apply({&set}));
+      if (orphaned_pods(set) > 0 && lacks_new_claims(set)) {
+        stage.gates.push_back(steps::replace_pods(set, desired_replicas(set.tree), steps::PodOrder::first_first));
+      }
+      add_gate(set, true, replicas_of(set), stage);
       stage.rollback.clear();
       state_.out.stages.push_back(std::move(stage));
       return;
@@ -226,7 +238,13 @@ class GroupPlanner {
     what.pods = what.pods || is_held_for_repair(change);
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
-    // An interrupted plan can leave its permit annotation behind. The removal ends with an exact update, which resets the annotations.
+    if (is_stepwise && group.component != Component::bookie && changes_placement(*change.difference)) {
+      take_away(group, change, what, true);
+      what.replicas_before = what.replicas_after;
+      add_change(group, change, what, false, std::move(stage));
+      return;
+    }
+    // The removal ends with an exact update, which resets the annotations.
     const auto is_more_than_annotation = [](const FieldChange& field) { return !is_at_or_below(field.path, "metadata.annotations"); };
     const bool is_only_fewer = is_stepwise && std::ranges::count_if(change.difference->fields, is_more_than_annotation) == 1;
     if (!is_only_fewer) {
@@ -235,7 +253,7 @@ class GroupPlanner {
       stage.title = supports_title(group);
       state_.out.stages.push_back(std::move(stage));
     }
-    if (is_stepwise) take_away(group, change, what);
+    if (is_stepwise) take_away(group, change, what, false);
   }
 
   void add_change(const Group& group, const Change& change, const WorkloadChange& what, bool is_stepwise, Stage stage) {
@@ -261,16 +279,26 @@ class GroupPlanner {
     note_clients(change.clients, stage);
     grow_claims(after, what, stage);
     if (what.recreate) take_down(after, what, stage);
-    const std::optional<std::int64_t> replicas = is_stepwise ? what.replicas_before : what.replicas_after;
-    change_workload(after, what, replicas, stage.actions);
-    if (what.pods) see_others(group, change, what, stage);
+    // The controller creates no further pod while an old pod lacks a new PVC.
+    const bool grows_later = !what.new_claims.empty() && what.scales() && !what.shrinks();
+    const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
+    change_workload(after, what, what.replicas_before, replicas, stage.actions);
     if (what.recreate && after.kind == "StatefulSet") add_gate_of_new_set(after, what, replicas, stage);
     add_gate(after, what.updates_itself, replicas, stage);
     if (what.shrinks() && !is_stepwise) wait_for_fewer(after, what, stage);
+    if (what.pods) {
+      see_others(group, change, what.shrinks() ? replicas : what.replicas_before, stage);
+    } else if (what.shrinks() && group.component == Component::zookeeper) {
+      require_ready(after, {after.name, *what.replicas_after}, stage);
+    }
+    if (grows_later) {
+      stage.gates.push_back(change_from(after, replicas));
+      add_gate(after, what.updates_itself, what.replicas_after, stage);
+    }
     if (has_way_back) {
       Stage back;
       back.actions = std::move(stage.rollback);
-      change_workload(*change.before, what, what.replicas_before, back.actions);
+      change_workload(*change.before, what, replicas, what.replicas_before, back.actions);
       add_gate(after, what.updates_itself, what.replicas_before, back);
       stage.rollback = std::move(back.actions);
       describe_rollback(stage.rollback);
@@ -278,8 +306,10 @@ class GroupPlanner {
     } else {
       stage.rollback.clear();
     }
-    if (std::string check = downgrade_check(after, what); !check.empty()) {
-      state_.downgrade_check = std::move(check);
+    if (is_upgrade(what)) {
+      // An upgrade of Pravega ends with its controllers.
+      stage.gates.back().is_irreversible = group.component != Component::segment_store;
+      state_.last_upgrade = {reference_of(after), what.image_after};
       if (has_way_back) state_.upgrades.push_back(state_.out.stages.size());
     }
     state_.out.stages.push_back(std::move(stage));
@@ -295,8 +325,8 @@ class GroupPlanner {
   }
 
   // A pod that is replaced while another one is missing is one too many.
-  void see_others(const Group& group, const Change& change, const WorkloadChange& what, Stage& stage) const {
-    if (change.after->kind != "StatefulSet" || !what.replicas_before) return;
+  void see_others(const Group& group, const Change& change, std::optional<std::int64_t> replicas, Stage& stage) const {
+    if (change.after->kind != "StatefulSet" || !replicas) return;
     if (const std::string state = state_.live.unsettled(*change.after); !state.empty()) {
       stage.notes.push_back("The previous rollout has not finished: " + state + ".");
     }
@@ -307,37 +337,31 @@ class GroupPlanner {
     const bool updates_config = !has_repair_ && &change == &group.workloads.front() &&
                                 std::ranges::any_of(group.supports, [](const Change& one) { return one.after->kind == "ConfigMap"; });
     const bool has_new_config = !updates_config && checksum(change.before) != checksum(change.after);
-    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, *what.replicas_before, state_, stage);
+    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, *replicas, state_, stage);
   }
 
   // An autoscaler counts the pods where there is no number; it must not count on when there is one again.
-  void change_workload(const ComparedObject& workload, const WorkloadChange& what, std::optional<std::int64_t> replicas,
-                       std::vector<Action>& actions) {
-    const std::string name = kubectl::title_of(workload);
-    const Value tree = replicas ? with(workload, "spec.replicas", *replicas) : workload.tree;
-    if (what.recreate) {
-      const bool is_known = !replicas && what.replicas_before;
-      actions.push_back(
-          kubectl::apply(workload.namespace_, name, {is_known ? with(workload, "spec.replicas", *what.replicas_before) : tree}));
-    } else if (!replicas) {
-      actions.push_back(kubectl::change_but_count(workload, tree));
-    } else {
+  void change_workload(const ComparedObject& workload, const WorkloadChange& what, std::optional<std::int64_t> from,
+                       std::optional<std::int64_t> replicas, std::vector<Action>& actions) {
+    ComparedObject manifest = workload;
+    if (const auto count = replicas || !what.recreate ? replicas : from) manifest.tree = with(workload, "spec.replicas", *count);
+    if (replicas && !what.recreate) {
       stop_scaler(workload, actions);
-      if (!what.replicas_before) actions.push_back(kubectl::scale_down(workload, *replicas));
+      if (!from) actions.push_back(steps::scale(workload, *replicas));
       const bool is_ensemble = workload.node != nullptr && workload.node->component == Component::zookeeper;
-      if (is_ensemble && what.replicas_before && guard::protects_ensemble(*what.replicas_before, *replicas)) {
-        guard::scale_down(workload, *replicas, actions);
-      }
-      actions.push_back(kubectl::change(workload, tree));
+      if (is_ensemble && from && guard::protects_ensemble(*from, *replicas)) guard::scale_down(workload, *from, *replicas, actions);
     }
-    if (what.pods && replicas && is_ordered(workload)) actions.push_back(kubectl::delete_broken(workload, *replicas));
+    Action& write = actions.emplace_back(what.recreate ? steps::apply({&manifest}) : change_from(manifest, from));
+    write.is_irreversible =
+        !what.new_claims.empty() || names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
+    if (what.pods && replicas && is_ordered(workload)) actions.push_back(steps::delete_broken(workload, *replicas));
   }
 
   void stop_scaler(const ComparedObject& workload, std::vector<Action>& actions) {
     std::erase_if(state_.gone, [&](const ComparedObject* object) {
       const Value* target = object->kind == "HorizontalPodAutoscaler" ? member_at(object->tree, "spec.scaleTargetRef") : nullptr;
       const bool is_it = target != nullptr && target->text_at("name") == workload.name && target->text_at("kind") == workload.kind;
-      if (is_it) actions.push_back(kubectl::remove(*object));
+      if (is_it) actions.push_back(steps::remove(*object));
       return is_it;
     });
   }
@@ -357,8 +381,8 @@ class GroupPlanner {
     stage.notes.push_back(
         "BK_allowStorageExpansion is enabled temporarily, so that the bookies accept their new ledger directories when they restart.");
     for (Action& action : stage.actions) {
-      if (action.step.kind != config->kind || action.step.name != config->name) continue;
-      action = kubectl::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
+      if (action.object.title() != title_of(*config)) continue;
+      action = steps::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
     }
   }
   void forbid_expansion(const Group& group) {
@@ -367,7 +391,7 @@ class GroupPlanner {
     Stage stage;
     stage.title = "Remove the temporary BK_allowStorageExpansion setting from " + group_title(group.component, *group.origin);
     stage.component = component_text(Component::bookie);
-    stage.actions = {kubectl::change(*config, config->tree)};
+    stage.actions = {steps::change(*config, config->tree)};
     state_.out.stages.push_back(std::move(stage));
   }
   // Among all that the resource of the group becomes.
@@ -377,14 +401,17 @@ class GroupPlanner {
     return found == objects.end() ? nullptr : *found;
   }
 
-  void take_away(const Group& group, const Change& change, const WorkloadChange& what) {
+  void remove_bookies(const ComparedObject& set, std::int64_t pods) {
+    const std::int64_t wanted = desired_replicas(set.tree);
+    state_.removals.push_back({set, state_.live.pods_with_claims(set, pods), wanted, pods, change_from(set, wanted)});
+  }
+
+  void take_away(const Group& group, const Change& change, const WorkloadChange& what, bool precedes_change) {
     const ComparedObject& after = *change.after;
     const std::int64_t pods = *what.replicas_before;
-    const Action settled = kubectl::change(after, after.tree);
+    const Action settled = change_from(after, what.replicas_after);
     if (group.component == Component::bookie) {
-      ComparedObject held = after;
-      held.tree = with(after, "spec.replicas", pods);
-      state_.removals.push_back({std::move(held), state_.live.pods_with_claims(after, pods), *what.replicas_after, pods, settled});
+      remove_bookies(after, pods);
       return;
     }
     Stage stage;
@@ -396,19 +423,21 @@ class GroupPlanner {
         "The segment containers of each removed segment store move to the remaining segment stores. They are unavailable until they are "
         "recovered there.");
     stop_scaler(after, stage.actions);
-    for (std::int64_t i = pods - 1; i >= *what.replicas_after; --i) {
-      stage.actions.push_back(kubectl::scale(after, i));
-      stage.actions.push_back(kubectl::pod_gone(after, i));
-      if (what.updates_itself) stage.actions.push_back(kubectl::rolled_out(after));
-    }
-    stage.actions.push_back(settled);
-    stage.rollback = {kubectl::change(after, with(after, "spec.replicas", pods))};
-    stage.rollback.front().what = "Scale " + kubectl::title_of(after) + " back to " + std::to_string(pods);
+    Preconditions& required = stage.actions.emplace_back(steps::scale(after, *what.replicas_after)).preconditions;
+    for (std::int64_t count = pods; count > *what.replicas_after; --count) required.replicas.push_back(count);
+    // The change that follows can be the fix for the remaining pods.
+    if (!precedes_change || state_.live.unsettled(after).empty()) required.ready_pods = {{after.name, *what.replicas_after}};
+    stage.actions.push_back(steps::pod_gone(after, *what.replicas_after));
+    if (!precedes_change) stage.actions.push_back(settled);
+    if (!precedes_change && what.updates_itself) stage.gates.push_back(steps::rolled_out(after));
+    stage.rollback = {steps::change(after, with(precedes_change ? *change.before : after, "spec.replicas", pods))};
+    stage.rollback.front().what = "Scale " + title_of(after) + " back to " + std::to_string(pods);
     state_.out.stages.push_back(std::move(stage));
   }
 
   RolloutState& state_;
-  bool has_repair_ = false;  // A repair stage has already applied the supporting objects.
+  std::optional<Action> resized_;  // It ends the resize of an ensemble.
+  bool has_repair_ = false;        // A repair stage has already applied the supporting objects.
 };
 
 }  // namespace

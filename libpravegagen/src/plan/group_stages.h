@@ -3,16 +3,17 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "operations/stages.h"
 #include "plan/bookie_removal.h"
 #include "plan/dependencies.h"
 #include "plan/live_state.h"
-#include "plan/stages.h"
 
 namespace pvg {
 
@@ -56,7 +57,7 @@ struct RolloutState {
   std::map<const ComparedObject*, Restart> restarts = {};        // By rendered workload.
   std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
   std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
-  std::string downgrade_check = {};        // The check for the last workload whose version is raised (workload_steps.h).
+  std::optional<Upgrade> last_upgrade = {};
 };
 
 // Whether the field, or a field below it, differs.

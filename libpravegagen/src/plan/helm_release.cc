@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "plan/kubectl.h"
 #include "program/metadata.h"
 
 namespace pvg {
@@ -44,22 +43,23 @@ void set_metadata_entry(Value& manifest, std::string_view field, std::string_vie
 }
 
 void write_as_helm(Action& action, const RolloutInput& input) {
-  const ComparedObject* object = action.manifests.empty() ? nullptr : rendered_object_of(action.manifests.front(), input);
+  op::Manifests* manifests = action.manifests();
+  const ComparedObject* object = manifests == nullptr ? nullptr : rendered_object_of(manifests->objects.front(), input);
   const ComparedObject* source = object == nullptr ? nullptr : release_source_of(*object, input);
   if (source == nullptr) return;
   const auto is_source = [&](const ComparedObject& one) { return object_key(one) == object_key(*source); };
   const auto live = std::ranges::find_if(input.state, is_source);
   const Value release = live == input.state.end() ? Value() : at(live->tree, {"metadata", "annotations"});
   if (live != input.state.end() && release.text_at(kHelmReleaseName).empty()) return;  // Helm did not install this cluster.
-  for (Value& manifest : action.manifests) {
+  for (Value& manifest : manifests->objects) {
     set_metadata_entry(manifest, "labels", "app.kubernetes.io/managed-by", "Helm");
     if (release.is_null()) continue;
     for (const std::string_view key : {kHelmReleaseName, kHelmReleaseNamespace}) {
       set_metadata_entry(manifest, "annotations", key, release.text_at(key));
     }
   }
-  kubectl::set_field_manager(action, "helm");
-  if (release.is_null()) kubectl::copy_helm_release(*source, action);
+  manifests->field_manager = "helm";
+  if (release.is_null()) manifests->helm_release_from = source->namespace_ + "/" + source->name;
 }
 
 }  // namespace

@@ -1,8 +1,8 @@
 // Makes a plan write the objects of a Helm release as Helm does, so that the next `helm upgrade` accepts them.
 #pragma once
 
+#include "operations/stages.h"
 #include "plan/rollout.h"
-#include "plan/stages.h"
 
 namespace pvg {
 

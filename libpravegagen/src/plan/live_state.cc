@@ -1,11 +1,13 @@
 #include "plan/live_state.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -52,7 +54,16 @@ std::string counted(std::int64_t some, std::int64_t all, std::string_view what) 
 
 }  // namespace
 
-LiveState::LiveState(const std::vector<ComparedObject>& objects) : all_(&objects), index_(objects) {}
+LiveState::LiveState(const std::vector<ComparedObject>& objects) : all_(&objects), index_(objects) {
+  for (const ComparedObject& object : objects) {
+    if (object.kind != "PersistentVolumeClaim") continue;
+    const std::size_t digits = object.name.find_last_not_of("0123456789") + 1;
+    // A longer number is more likely the date of a backup.
+    if (digits < object.name.size() && object.name.size() - digits <= 3 && object.name[digits] != '0') {
+      numbered_claims_.emplace(concat({object.namespace_, "/", object.name.substr(0, digits)}), &object);
+    }
+  }
+}
 
 const ComparedObject* LiveState::find(const ComparedObject& same) const { return index_.find(same); }
 
@@ -128,13 +139,22 @@ bool LiveState::is_under_way(const ComparedObject& job) const {
   });
 }
 
-bool LiveState::is_complete(const ComparedObject& job) const { return is_under_way(job) && is_condition_true(find(job)->tree, "Complete"); }
-
 std::int64_t LiveState::pods_with_claims(const ComparedObject& set, std::int64_t replicas) const {
   const std::vector<std::string> templates = claim_templates(set);
   const auto has_any = [&](std::int64_t ordinal) {
     return std::any_of(templates.begin(), templates.end(), [&](const std::string& one) { return has_claim(set, one, ordinal); });
   };
+  // An interrupted scale-down can leave a gap. A PVC beyond it must also have the labels that the StatefulSet gives its PVCs.
+  for (const std::string& one : templates) {
+    for (auto [entry, end] = numbered_claims_.equal_range(concat({set.namespace_, "/", one, "-", set.name, "-"})); entry != end; ++entry) {
+      const ComparedObject& claim = *entry->second;
+      const auto has_label = [&](const Member& label) { return at(claim.tree, {"metadata", "labels", label.key}) == label.value; };
+      if (!std::ranges::all_of(members(at(set.tree, {"spec", "selector", "matchLabels"})), has_label)) continue;
+      std::int64_t ordinal = 0;
+      std::from_chars(claim.name.data() + claim.name.rfind('-') + 1, claim.name.data() + claim.name.size(), ordinal);
+      replicas = std::max(replicas, ordinal + 1);
+    }
+  }
   while (has_any(replicas)) ++replicas;
   return replicas;
 }

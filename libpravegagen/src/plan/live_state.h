@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,7 +32,7 @@ class LiveState {
   // Whether the last change of the workload has not reached all of its pods, so that it can still be rolled back.
   [[nodiscard]] bool is_rolling_out(const ComparedObject& workload) const;
 
-  // How many pods of a set have had claims, when that is more than it has now: others were scaled away with their data.
+  // Returns one more than the highest ordinal that has a PVC, or `replicas` if that is greater.
   [[nodiscard]] std::int64_t pods_with_claims(const ComparedObject& set, std::int64_t replicas) const;
   [[nodiscard]] bool has_claim(const ComparedObject& set, std::string_view claim_template, std::int64_t ordinal) const;
 
@@ -40,11 +41,11 @@ class LiveState {
 
   // Whether there is such a Job that does the same for the volumes that there are now, and has not failed.
   [[nodiscard]] bool is_under_way(const ComparedObject& job) const;
-  [[nodiscard]] bool is_complete(const ComparedObject& job) const;
 
  private:
   const std::vector<ComparedObject>* all_;
   ObjectIndex index_;
+  std::multimap<std::string, const ComparedObject*> numbered_claims_;  // By namespace and name, without the ordinal.
 };
 
 }  // namespace pvg

@@ -7,7 +7,7 @@
 
 #include "compare/workload_change.h"
 #include "model/scripts.h"
-#include "plan/kubectl.h"
+#include "operations/steps.h"
 #include "plan/server_jobs.h"
 #include "plan/server_settings.h"
 #include "program/metadata.h"
@@ -73,16 +73,17 @@ class Replacement {
       const std::string_view purpose = !is_bookie_     ? "stops the plan unless the other members have a quorum"
                                        : accepts_loss_ ? "lists the ledgers that lose entries"
                                                        : "stops the plan if an entry has no surviving replica";
-      rerun_job(check, purpose, stage.actions);
+      run_server_job(check, purpose, true, stage.actions);
       // Kubernetes keeps a PVC until its pod is gone, and the StatefulSet does not create a pod while one of its PVCs is being deleted.
       for (const std::string& claim : pod_.claims()) {
-        stage.actions.push_back(kubectl::request_claim_removal(pod_.set.namespace_, claim));
+        stage.actions.push_back(steps::request_claim_removal(pod_.set.namespace_, claim));
+        if (!is_ready && claim == pod_.claims().front()) stage.actions.back().preconditions.unready_pod = name_;
         if (is_ready) expect_claim(claim, stages);
       }
-      stage.actions.push_back(kubectl::delete_pod(pod_.set, pod_.ordinal, !is_ready));
+      stage.actions.push_back(steps::delete_pod(pod_.set, pod_.ordinal, !is_ready));
     }
-    stage.actions.push_back(kubectl::pod_ready(pod_.set, pod_.ordinal));
-    stage.actions.push_back(kubectl::remove(check));
+    stage.actions.push_back(steps::pod_ready(pod_.set, pod_.ordinal));
+    stage.actions.push_back(steps::remove(check));
     stages.stages.push_back(std::move(stage));
   }
 
@@ -95,9 +96,9 @@ class Replacement {
     stage.notes.emplace_back(kClosesLedgersNote);
     if (pod_.is_ready(live_) && !has_lost_claim()) admit_jobs(stage);
     const ComparedObject job = recover_job(pod_, accepts_loss_);
-    kubectl::run_job(job, "re-replicates the ledgers and deletes the old cookies", kLedgerCopyTime, stage.actions);
+    steps::run_job(job, "re-replicates the ledgers and deletes the old cookies", kLedgerCopyTime, stage.actions);
     // The log lists the lost ledgers, so that Job is left to expire.
-    if (!accepts_loss_) stage.actions.push_back(kubectl::remove(job));
+    if (!accepts_loss_) stage.actions.push_back(steps::remove(job));
     stages.stages.push_back(std::move(stage));
   }
 
@@ -173,7 +174,7 @@ class Replacement {
     for (const ComparedObject& policy : input_.after) {
       const ComparedObject* old = policy.kind == "NetworkPolicy" && policy.node->origin == origin ? before.find(policy) : nullptr;
       if (old != nullptr && !(at(old->tree, {"spec", "ingress"}) == at(policy.tree, {"spec", "ingress"}))) {
-        stage.actions.push_back(kubectl::change(policy, policy.tree));
+        stage.actions.push_back(steps::change(policy, policy.tree));
       }
     }
   }
@@ -182,11 +183,7 @@ class Replacement {
   void expect_claim(const std::string& name, Stages& stages) const {
     const ComparedObject* claim = pod_.live_claim(live_, name);
     if (claim == nullptr) return;
-    stages.expected.push_back(
-        {kubectl::title_of(*claim),
-         kubectl::command(claim->namespace_, {"get", kubectl::name_of(*claim), "--ignore-not-found", "-o", "jsonpath={.metadata.uid}"}),
-         {"", std::string(live_.uid_of(*claim))},
-         true});
+    stages.expected.push_back({reference_of(*claim), {"", concat({live_.uid_of(*claim), " "})}, true});
   }
 
   const ServerPod& pod_;

@@ -1,9 +1,9 @@
 // Plans --replace: gives a bookie or a ZooKeeper member new, empty volumes, and restores its data from the other servers.
 #pragma once
 
+#include "operations/stages.h"
 #include "plan/live_state.h"
 #include "plan/rollout.h"
-#include "plan/stages.h"
 #include "text/diagnostic.h"
 
 namespace pvg {

@@ -7,16 +7,13 @@
 #include <utility>
 
 #include "compare/workload_change.h"
-#include "model/scripts.h"
-#include "model/shell_template.h"
+#include "operations/steps.h"
 #include "plan/gates.h"
-#include "plan/kubectl.h"
 #include "plan/references.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
-#include "value/json_writer.h"
 
 namespace pvg {
 
@@ -35,45 +32,8 @@ constexpr auto kRestartNames = std::to_array<RestartName>({
     {"controller", Component::controller, "PravegaCluster"},
 });
 
-Step step_on(Operation operation, const ComparedObject& object, Value details = {}) {
-  return {operation, object.api_version, object.kind, object.namespace_, object.name, {}, std::move(details)};
-}
-
-// A null value removes the annotation.
-Action set_restart_annotation(std::string what, const ComparedObject& workload, Value value) {
-  const Value patch = Value::map({{"metadata", Value::map({{"annotations", Value::map({{kRestartAnnotation, std::move(value)}})}})}});
-  return {std::move(what),
-          kubectl::command(workload.namespace_, {"patch", kubectl::name_of(workload), "--type=merge", "-p", compact_json(patch)}),
-          {},
-          {},
-          step_on(Operation::patch, workload, Value::map({{"patch", patch}}))};
-}
-
 Action wait_for_certificate(const ComparedObject& certificate) {
-  return {"Wait for cert-manager to issue " + kubectl::title_of(certificate),
-          kubectl::command(certificate.namespace_,
-                           {"wait", "--for=condition=Ready", "certificate.cert-manager.io/" + certificate.name, "--timeout=30m"}),
-          {},
-          {},
-          step_on(Operation::wait, certificate, Value::map({{"until", "Ready"}}))};
-}
-
-// A Deployment restarts through its controller, which starts a new pod before it stops an old one.
-Action restart_pods(const ComparedObject& workload) {
-  constexpr std::string_view kScript =
-#include "shell/rollout-restart-pods.sh.inc"
-      ;
-  Action action{"Restart the pods of " + kubectl::title_of(workload), {}, {}, {}, step_on(Operation::restart, workload)};
-  if (workload.kind != "StatefulSet") {
-    action.command = kubectl::command(workload.namespace_, {"rollout", "restart", kubectl::name_of(workload)});
-    return action;
-  }
-  action.what += " one at a time, highest ordinal first";
-  action.command = shell_command(kScript, {{"__KUBECTL__", kubectl::command(workload.namespace_, {})},
-                                           {"__NAME__", scripts::quoted(kubectl::name_of(workload))},
-                                           {"__SET__", scripts::quoted(workload.name)}});
-  action.shown = kubectl::command(workload.namespace_, {"get", "pods"});
-  return action;
+  return {"Wait for cert-manager to issue " + title_of(certificate), op::AwaitReady{}, reference_of(certificate)};
 }
 
 std::string_view restart_annotation(const ComparedObject& workload, const RolloutState& state) {
@@ -221,7 +181,8 @@ bool await_certificate(const Change& change, const RolloutState& state, Stage& s
   auto position = stage.actions.begin();
   for (auto [entry, end] = state.certificate_users.equal_range(change.after); entry != end; ++entry) {
     const ComparedObject& user = *entry->second;
-    Action mark = set_restart_annotation("Record that " + kubectl::title_of(user) + " needs a restart", user, kRestartAwaitsCertificate);
+    Action mark =
+        steps::annotate("Record that " + title_of(user) + " needs a restart", user, kRestartAnnotation, kRestartAwaitsCertificate);
     position = stage.actions.insert(position, std::move(mark)) + 1;
   }
   stage.actions.push_back(wait_for_certificate(*change.after));
@@ -235,7 +196,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   Stage stage;
   stage.component = component_text(workload.node->component);
   stage.title = "Restart " + group_title(workload.node->component, *workload.node->origin);
-  if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + kubectl::title_of(workload);
+  if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
   stage.risk = restart.risk;
   note_only_pod(workload, current_replicas(workload, state), state, stage);
@@ -243,9 +204,10 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
     if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));
   }
   const bool is_set = workload.kind == "StatefulSet";
+  stage.actions.push_back({concat({"Restart the pods of ", title_of(workload), is_set ? " one at a time, highest ordinal first" : ""}),
+                           op::Restart{}, reference_of(workload)});
   if (is_set) gate_rollout(workload, workload, current_replicas(workload, state), state, stage);
-  stage.actions.push_back(restart_pods(workload));
-  if (!is_set) stage.gates.push_back(kubectl::rolled_out(workload));
+  if (!is_set) stage.gates.push_back(steps::rolled_out(workload));
   state.out.stages.push_back(std::move(stage));
 }
 
@@ -256,7 +218,7 @@ void finish_restarts(const RolloutInput& input, RolloutState& state) {
     const bool is_annotated = restart != state.restarts.end() && (workload.kind == "StatefulSet" || !restart->second.certificates.empty());
     if (!is_annotated && restart_annotation(workload, state).empty()) continue;
     state.out.stages.back().gates.push_back(
-        set_restart_annotation("Record that the restart of " + kubectl::title_of(workload) + " is complete", workload, Value()));
+        steps::annotate("Record that the restart of " + title_of(workload) + " is complete", workload, kRestartAnnotation, Value()));
   }
 }
 

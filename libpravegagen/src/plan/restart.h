@@ -11,13 +11,6 @@
 
 namespace pvg {
 
-inline constexpr std::string_view kRestartAnnotation = "pravegagen.io/restart";
-
-// These values of the annotation record the stages of a restart that have no list of pods.
-inline constexpr std::string_view kRestartAwaitsCertificate = "certificate";  // A Certificate has changed, and no pod has restarted yet.
-inline constexpr std::string_view kRestartRequested = "requested";            // The operator has accepted a request.
-inline constexpr std::string_view kRestartStarted = "started";                // The pod template of a Deployment has been changed.
-
 // The value of --restart is COMPONENT, or COMPONENT/NAME for the pods of one custom resource.
 [[nodiscard]] bool names_workload(std::string_view value, const ComparedObject& object);
 

@@ -9,16 +9,20 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "compare/server_defaults.h"
 #include "compare/workload_change.h"
+#include "operations/steps.h"
+#include "plan/abandonment.h"
 #include "plan/bookie_heirs.h"
 #include "plan/bookie_removal.h"
 #include "plan/continuation.h"
 #include "plan/dependencies.h"
+#include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/group_stages.h"
-#include "plan/kubectl.h"
 #include "plan/live_state.h"
+#include "plan/placement_order.h"
 #include "plan/references.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
@@ -69,8 +73,8 @@ class RolloutPlanner {
   }
 
   // A server changes before its clients. If it stops offering something that they use, it changes after them, in reverse order.
-  Stages plan() {
-    add_replacements(input_, state_.live, state_.out);
+  Stages plan(Stages first, const std::vector<Stage>& after_bookies) {
+    state_.out = std::move(first);
     sort_out();
     check_gone();
     find_peers();
@@ -81,6 +85,7 @@ class RolloutPlanner {
     for (const Component component :
          {Component::long_term_storage, Component::zookeeper, Component::bookie, Component::segment_store, Component::controller}) {
       add_turn(component, false);
+      if (component == Component::bookie) state_.out.stages.insert(state_.out.stages.end(), after_bookies.begin(), after_bookies.end());
     }
     add_turn(Component::segment_store, true);
     add_turn(Component::bookie, true);
@@ -90,7 +95,6 @@ class RolloutPlanner {
     add_cleanup();
     finish_restarts(input_, state_);
     guard_rollbacks();
-    continue_from(state_.live, state_.out);
     return std::move(state_.out);
   }
 
@@ -117,6 +121,9 @@ class RolloutPlanner {
       } else {
         (is_workload(after) ? group.workloads : group.supports).push_back(change);
       }
+    }
+    for (const ComparedObject* set : workloads_) {
+      if (set->node->component == Component::zookeeper && doubts_stored_size(*set, state_)) group_of(*set->node).has_size_job = true;
     }
     // The other zones wait for a stalled one, so that one gets the change first.
     for (Group& group : groups_) {
@@ -156,20 +163,14 @@ class RolloutPlanner {
   // If an upgrade fails, its earlier stages are rolled back too. After its last stage has succeeded, a rollback would be a downgrade.
   void guard_rollbacks() {
     for (const std::size_t index : state_.upgrades) {
-      Action& first = state_.out.stages[index].rollback.front();
-      if (first.shown.empty() && first.manifests.empty()) first.shown = first.command;
-      first.command.insert(0, state_.downgrade_check + "\n");
+      state_.out.stages[index].rollback.front().preconditions.unfinished_upgrade = state_.last_upgrade;
     }
   }
 
   void remove_bookies() {
-    std::vector<Stage>& stages = state_.out.stages;
-    for (const BookieRemoval& removal : state_.removals) {
-      const std::size_t first = stages.size();
+    for (BookieRemoval& removal : state_.removals) {
+      removal.peers = remaining_peers(removal.set, state_);
       add_bookie_removal(removal, state_.live, state_.out);
-      for (std::size_t i = first; i < stages.size(); ++i) {
-        if (stages[i].risk != Risk::irreversible) gate_removal(removal.set, state_, stages[i]);
-      }
     }
   }
 
@@ -204,7 +205,7 @@ class RolloutPlanner {
       return true;
     });
     for (const auto& [object, user] : take_referenced(state_.gone, std::move(users))) {
-      state_.out.notes.push_back(kubectl::title_of(*object) + " is no longer rendered, but " + kubectl::title_of(*user) +
+      state_.out.notes.push_back(title_of(*object) + " is no longer rendered, but " + title_of(*user) +
                                  " still references it, so this plan does not delete it.");
     }
   }
@@ -223,7 +224,7 @@ class RolloutPlanner {
     if (!is_bookies(set)) return false;
     const std::int64_t pods = replicas_of(set).value_or(1);
     const std::int64_t from = state_.live.pods_with_claims(set, pods);
-    state_.out.expected.push_back(expected_to_go(set, state_.live.uid_of(set)));
+    state_.out.expected.push_back(expected_counts(set, state_.live.uid_of(set), 0, pods));
     if (from > 0) state_.removals.push_back({set, from, 0, pods, std::nullopt});
     return true;
   }
@@ -235,7 +236,7 @@ class RolloutPlanner {
     stage.title = "Add temporary NetworkPolicies that allow traffic for both the old and the new bookies";
     for (const ComparedObject& policy : policies_) {
       if (state_.before.find(policy) != nullptr) continue;  // of an interrupted plan, and among what goes already
-      if (!state_.removals.empty()) stage.actions.push_back(kubectl::apply(policy.namespace_, kubectl::title_of(policy), {policy.tree}));
+      if (!state_.removals.empty()) stage.actions.push_back(steps::apply({&policy}));
       state_.gone.insert(state_.gone.begin(), &policy);
     }
     if (!stage.actions.empty()) state_.out.stages.push_back(std::move(stage));
@@ -263,8 +264,7 @@ class RolloutPlanner {
     std::move(late.begin(), late.end(), std::back_inserter(groups_));
   }
 
-  // What an earlier plan left in the middle of its way comes first: bookies whose data is being copied must not come back under their
-  // names, and those that were only scaled away must not be forgotten.
+  // Bookies that were only scaled away still have their data and their cookies.
   void finish_removals() {
     for (const ComparedObject& set : input_.after) {
       const ComparedObject* before =
@@ -273,13 +273,7 @@ class RolloutPlanner {
       if (!pods) continue;
       const std::int64_t from = state_.live.pods_with_claims(*before, *pods);
       const std::int64_t wanted = replicas_of(set).value_or(1);
-      if (from == *pods || wanted < *pods) continue;  // the latter go with those that leave now
-      const BookieRemoval rest{*before, from, *pods, *pods, std::nullopt};
-      if (wanted == *pods) {
-        state_.removals.push_back(rest);
-      } else if (has_begun_to_leave(*before, *pods, from)) {
-        add_bookie_removal(rest, state_.live, state_.out);
-      }
+      if (wanted >= *pods && from > wanted) state_.removals.push_back({set, from, wanted, wanted, std::nullopt});
     }
   }
 
@@ -289,14 +283,6 @@ class RolloutPlanner {
     if (before == nullptr) return;
     const std::int64_t members = state_.live.pods_with_claims(*before, replicas_of(*before).value_or(1));
     if (members > replicas_of(set).value_or(1)) add_left_claims(set, members, state_);
-  }
-
-  [[nodiscard]] bool has_begun_to_leave(const ComparedObject& set, std::int64_t from, std::int64_t to) const {
-    for (std::int64_t i = from; i < to; ++i) {
-      const std::optional<ComparedObject> job = decommission_job(set, i);
-      if ((job && state_.live.find(*job) != nullptr) || is_marked_decommissioned(set, i, state_.live)) return true;
-    }
-    return false;
   }
 
   // Waits for an earlier rollout of a workload that this plan does not change, so that no later component changes before it is complete.
@@ -310,9 +296,8 @@ class RolloutPlanner {
     stage.component = component_text(component);
     stage.title = "Finish the previous rollout of " + group_title(component, *workload.node->origin) + ": " + state;
     const std::int64_t replicas = replicas_of(workload).value_or(1);
-    if (is_ordered(workload)) stage.actions.push_back(kubectl::delete_broken(workload, replicas));
-    if (state_.live.lacks_claims(workload))
-      stage.gates.push_back(kubectl::replace_pods(workload, replicas, kubectl::PodOrder::first_first));
+    if (is_ordered(workload)) stage.actions.push_back(steps::delete_broken(workload, replicas));
+    if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
     const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
     add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
     state_.out.stages.push_back(std::move(stage));
@@ -334,7 +319,8 @@ class RolloutPlanner {
     for (const ComparedObject* object : state_.gone) {
       const bool is_address = object->kind == "Service" || is_workload(*object);
       stage.risk = std::max(stage.risk, is_address ? Risk::disruptive : Risk::none);
-      stage.actions.push_back(has_pods(object) ? kubectl::remove_with_pods(*object) : kubectl::remove(*object));
+      stage.actions.push_back(has_pods(object) ? steps::remove_with_pods(*object) : steps::remove(*object));
+      if (is_bookies(*object) && !has_pods(object)) stage.actions.back().preconditions.replicas = {0};
     }
     if (!stage.actions.empty()) state_.out.stages.push_back(std::move(stage));
   }
@@ -352,6 +338,30 @@ class RolloutPlanner {
 
 }  // namespace
 
-Stages rollout(const RolloutInput& input) { return RolloutPlanner(input).plan(); }
+void compare_again(const ComparedObject& before, const ComparedObject& after, std::vector<ObjectDifference>& differences) {
+  const std::string key = object_key(after);
+  auto place = std::ranges::find_if(differences, [&](const ObjectDifference& one) { return object_key(one.object) == key; });
+  if (place != differences.end()) place = differences.erase(place);
+  std::vector<ObjectDifference> found = filled_differences({before}, {after});
+  if (!found.empty()) differences.insert(place, std::move(found.front()));
+}
+
+Stages rollout(const RolloutInput& input) {
+  const LiveState live(input.state);
+  Stages out;
+  RolloutInput rest = input;
+  add_replacements(input, live, out);
+  const std::vector<Stage> after_bookies = abandon_changes(rest, live, out);
+  const RolloutInput placement = postpone_bookie_placement(rest, live);
+  out = RolloutPlanner(rest).plan(std::move(out), after_bookies);
+  if (!placement.differences.empty()) out = RolloutPlanner(placement).plan(std::move(out), {});
+  // Only the first expectation of an object describes the state in which a script starts.
+  std::set<std::string> expected;
+  std::erase_if(out.expected, [&](const Expected& one) { return !expected.insert(object_key(named_object(one.object))).second; });
+  stop_unused_jobs(input, live, out);
+  continue_from(live, out);
+  name_irreversible_step(out);
+  return out;
+}
 
 }  // namespace pvg

@@ -8,7 +8,7 @@
 
 #include "compare/live_objects.h"
 #include "compare/object_difference.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 
 namespace pvg {
 
@@ -23,6 +23,9 @@ struct RolloutInput {
   std::vector<std::string> replace;           // The values of --replace.
   std::vector<std::string> accepted;          // The values of --accept.
 };
+
+// Replaces the difference of one object after a planning step has changed one of its sides.
+void compare_again(const ComparedObject& before, const ComparedObject& after, std::vector<ObjectDifference>& differences);
 
 [[nodiscard]] Stages rollout(const RolloutInput& input);
 

@@ -10,12 +10,13 @@
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "model/zookeeper_ports.h"
-#include "plan/kubectl.h"
+#include "operations/steps.h"
 #include "plan/server_settings.h"
 #include "program/metadata.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "resources/version.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -38,6 +39,9 @@ constexpr std::string_view kDrainBookie =
     ;
 constexpr std::string_view kDecommissionBookie =
 #include "shell/bookie-decommission.sh.inc"
+    ;
+constexpr std::string_view kRestoreBookie =
+#include "shell/bookie-restore.sh.inc"
     ;
 constexpr std::string_view kCheckReplicas =
 #include "shell/bookie-check-replicas.sh.inc"
@@ -65,6 +69,24 @@ void remove_claim_mounts(const std::vector<std::string>& claims, Value& pod) {
   }
 }
 
+// A Job runs only a client, so it must fit into a cluster that has no room for another server. It keeps the limits of the server.
+void lower_requests(Value& pod) {
+  for (const char* list : {"initContainers", "containers"}) {
+    if (!at(pod, list).is_list()) continue;
+    for (Value& container : pod.find(list)->items()) {
+      for (const auto& [resource, most] : {std::pair("cpu", "250m"), std::pair("memory", "1Gi")}) {
+        if (!is_growth({ChangeKind::changed, {}, {}, most, at(container, {"resources", "requests", resource})})) continue;
+        member_at(container, "resources.requests")->set(resource, most);
+      }
+    }
+  }
+}
+
+// The shell treats 0 as a missing argument.
+std::string recovery_delay_command(std::string_view seconds) {
+  return "/opt/bookkeeper/bin/bookkeeper shell lostbookierecoverydelay -set " + scripts::quoted(seconds == "0" ? "1" : seconds) + "\n";
+}
+
 // The name is "SET-PURPOSE", with the infix before the purpose.
 ComparedObject script_job(const ComparedObject& set, const std::string& infix, ScriptJob job) {
   constexpr std::int32_t kSecondsToKeep = 300;
@@ -74,6 +96,7 @@ ComparedObject script_job(const ComparedObject& set, const std::string& infix, S
   ComparedObject out =
       own_job(set, {set.name, infix + "-" + job.purpose, job.component, JobRole::server_copy, std::move(container), std::move(spec)});
   remove_claim_mounts(claim_templates(set), *member_at(out.tree, "spec.template.spec"));
+  lower_requests(*member_at(out.tree, "spec.template.spec"));
   return out;
 }
 
@@ -113,6 +136,11 @@ const ComparedObject* ServerPod::live_claim(const LiveState& live, const std::st
   return live.find({"v1", "PersistentVolumeClaim", set.namespace_, claim, nullptr, {}});
 }
 
+const ComparedObject* ServerPod::live_job(const LiveState& live, std::string_view purpose) const {
+  const std::string job = own_job_name(set.name, concat({"-", std::to_string(ordinal), "-", purpose}));
+  return live.find({"batch/v1", "Job", set.namespace_, job, nullptr, {}});
+}
+
 bool ServerPod::is_ready(const LiveState& live) const {
   if (const ComparedObject* pod = live_pod(live)) return is_condition_true(pod->tree, "Ready");
   const ComparedObject* counted = live.find(set);
@@ -130,25 +158,41 @@ ComparedObject await_replication_job(const ComparedObject& set) {
 }
 
 ComparedObject recovery_delay_job(const ComparedObject& set, std::string_view seconds) {
-  // The shell treats 0 as a missing argument.
   return script_job(set, {},
-                    {"recovery-delay", names::kBookieCopiesJob,
-                     "set -eu\n" + std::string(kShellSettings) + "/opt/bookkeeper/bin/bookkeeper shell lostbookierecoverydelay -set " +
-                         scripts::quoted(seconds == "0" ? "1" : seconds) + "\n"});
+                    {"recovery-delay", names::kBookieCopiesJob, concat({"set -eu\n", kShellSettings, recovery_delay_command(seconds)})});
 }
 
+bool stores_recovery_delay(const ComparedObject& job, std::string_view seconds) {
+  for (const Value& container : items(at(job.tree, {"spec", "template", "spec", "containers"}))) {
+    for (const Value& word : items(at(container, "command"))) {
+      if (word.is_string() && word.string().ends_with(recovery_delay_command(seconds))) return true;
+    }
+  }
+  return false;
+}
+
+// Without a PVC, only this Job records that the bookie can be read-only.
 ComparedObject drain_job(const ServerPod& pod) {
-  return pod_job(pod, {"drain", names::kBookieDecommissionJob, std::string(kDrainBookie)}, {});
+  return pod_job(pod, {"drain", names::kBookieDecommissionJob, std::string(kDrainBookie), true, !pod.claims().empty()}, {});
 }
 
 ComparedObject stopped_bookie_job(const ServerPod& pod) {
   return pod_job(pod, {"decommission", names::kBookieDecommissionJob, std::string(kDecommissionBookie), true, false},
-                 {{"__RUNNING__", "0"}, {"__ACCEPTED__", shell_boolean(false)}});
+                 {{"__RUNNING__", "0"}, {"__ACCEPTED__", shell_boolean(false)}, {"__DELETE_COOKIE__", shell_boolean(false)}});
+}
+
+ComparedObject retire_job(const ServerPod& pod) {
+  return pod_job(pod, {"retire", names::kBookieDecommissionJob, std::string(kDecommissionBookie)},
+                 {{"__RUNNING__", "0"}, {"__ACCEPTED__", shell_boolean(false)}, {"__DELETE_COOKIE__", shell_boolean(true)}});
+}
+
+ComparedObject restore_job(const ServerPod& pod) {
+  return pod_job(pod, {"restore", names::kBookieDecommissionJob, std::string(kRestoreBookie)}, {});
 }
 
 ComparedObject recover_job(const ServerPod& pod, bool accepts_loss) {
   return pod_job(pod, {"recover", names::kBookieDecommissionJob, std::string(kDecommissionBookie)},
-                 {{"__RUNNING__", "1"}, {"__ACCEPTED__", shell_boolean(accepts_loss)}});
+                 {{"__RUNNING__", "1"}, {"__DELETE_COOKIE__", shell_boolean(true)}, {"__ACCEPTED__", shell_boolean(accepts_loss)}});
 }
 
 ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool accepts_loss) {
@@ -169,7 +213,8 @@ void add_job_metadata(const Value& metadata, Stages& stages) {
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
       for (Action& action : *actions) {
-        for (Value& manifest : action.manifests) {
+        if (action.manifests() == nullptr) continue;
+        for (Value& manifest : action.manifests()->objects) {
           // The size Job is a rendered object, so it has the metadata already, and an overlay may have changed it since.
           const bool is_rendered = at(manifest, {"metadata", "labels"}).find("app.kubernetes.io/name") != nullptr;
           Value* pod = manifest.text_at("kind") == "Job" && !is_rendered ? member_at(manifest, "spec.template") : nullptr;
@@ -181,11 +226,9 @@ void add_job_metadata(const Value& metadata, Stages& stages) {
 }
 
 // continue_from reuses a Job only if its deletion is directly followed by its creation.
-void rerun_job(const ComparedObject& job, std::string_view purpose, std::vector<Action>& actions) {
-  kubectl::run_job(job, purpose, kLedgerCopyTime, actions);
-  Action pods = kubectl::remove_pods(job);
-  pods.what = "Delete any remaining pods of " + kubectl::title_of(job);
-  actions.insert(actions.end() - 2, std::move(pods));
+void run_server_job(const ComparedObject& job, std::string_view purpose, bool reruns, std::vector<Action>& actions) {
+  steps::run_job(job, purpose, kLedgerCopyTime, actions);
+  if (reruns) actions.insert(actions.end() - 2, steps::remove_pods(job));
 }
 
 }  // namespace pvg

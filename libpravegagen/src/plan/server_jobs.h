@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "operations/stages.h"
 #include "plan/live_state.h"
-#include "plan/stages.h"
 
 namespace pvg {
 
@@ -31,6 +31,8 @@ struct ServerPod {
   // Its Pod or one of its PVCs in the live state, or nullptr.
   [[nodiscard]] const ComparedObject* live_pod(const LiveState& live) const;
   [[nodiscard]] const ComparedObject* live_claim(const LiveState& live, const std::string& claim) const;
+  // Its live Job with this purpose, such as "drain", or nullptr.
+  [[nodiscard]] const ComparedObject* live_job(const LiveState& live, std::string_view purpose) const;
   // Whether the pod is known to be ready. Without Pod objects, the counts of the StatefulSet decide.
   [[nodiscard]] bool is_ready(const LiveState& live) const;
 };
@@ -42,10 +44,15 @@ struct ServerPod {
 [[nodiscard]] ComparedObject await_replication_job(const ComparedObject& set);
 // Stores lostBookieRecoveryDelay in ZooKeeper.
 [[nodiscard]] ComparedObject recovery_delay_job(const ComparedObject& set, std::string_view seconds);
+[[nodiscard]] bool stores_recovery_delay(const ComparedObject& job, std::string_view seconds);
+// Makes a drained bookie writable again.
+[[nodiscard]] ComparedObject restore_job(const ServerPod& pod);
 // Makes the bookie read-only if it is running, and copies its ledgers to other bookies.
 [[nodiscard]] ComparedObject drain_job(const ServerPod& pod);
-// Copies the remaining ledgers of a bookie that has stopped, and deletes its cookie.
+// Copies the remaining ledgers of a bookie that has stopped.
 [[nodiscard]] ComparedObject stopped_bookie_job(const ServerPod& pod);
+// Does the same, and then deletes its cookie.
+[[nodiscard]] ComparedObject retire_job(const ServerPod& pod);
 // Does the same for the previous IDs of a pod that runs under a new ID.
 [[nodiscard]] ComparedObject recover_job(const ServerPod& pod, bool accepts_loss);
 // Fails unless the other bookies or members have all data of this pod. It also fails if the server is running, unless may_run is set.
@@ -54,7 +61,7 @@ struct ServerPod {
 // Adds Platform::job_metadata to the pods of all Jobs that the stages run.
 void add_job_metadata(const Value& metadata, Stages& stages);
 
-// Like kubectl::run_job, but a resumed plan never reuses the result of a previous run.
-void rerun_job(const ComparedObject& job, std::string_view purpose, std::vector<Action>& actions);
+// Runs a Job that can copy ledgers. With `reruns`, a resumed plan never reuses the result of a previous run.
+void run_server_job(const ComparedObject& job, std::string_view purpose, bool reruns, std::vector<Action>& actions);
 
 }  // namespace pvg

@@ -12,8 +12,8 @@
 #include "model/placement.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
-#include "plan/guard_permits.h"
-#include "plan/kubectl.h"
+#include "operations/guard_permits.h"
+#include "operations/steps.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
@@ -84,16 +84,16 @@ class TeardownPlanner {
       return std::find(components.begin(), components.end(), object.node->component) != components.end();
     };
     for (const ComparedObject& object : input_.objects) {
-      if (is_one(object) && object.node->role == Role::autoscaler) stage.actions.push_back(kubectl::remove(object));
+      if (is_one(object) && object.node->role == Role::autoscaler) stage.actions.push_back(steps::remove(object));
     }
     for (const ComparedObject& object : input_.objects) {
       if (!is_one(object) || !is_workload(object)) continue;
       const bool is_guarded = object.node->component == Component::bookie || object.node->component == Component::zookeeper;
       if (is_guarded) stage.actions.push_back(guard::permit_deletion(object));
-      stage.actions.push_back(kubectl::remove_with_pods(object));
+      stage.actions.push_back(steps::remove_with_pods(object));
     }
     for (const ComparedObject& object : input_.objects) {
-      if (is_one(object) && object.node->role == Role::external_service) stage.actions.push_back(kubectl::remove(object));
+      if (is_one(object) && object.node->role == Role::external_service) stage.actions.push_back(steps::remove(object));
     }
     if (!stage.actions.empty()) out_.stages.push_back(std::move(stage));
   }
@@ -109,16 +109,17 @@ class TeardownPlanner {
                             (metadata.ledgers.empty() ? "" : " and " + metadata.ledgers) + " from ZooKeeper at " + metadata.servers +
                             ". Without this metadata, the data of the cluster cannot be read.");
       if (metadata.ensemble != nullptr) {
-        stage.actions.push_back(kubectl::skip_if_gone(*metadata.ensemble, "the metadata is then deleted with the ZooKeeper PVCs"));
+        stage.actions.push_back(steps::skip_if_gone(*metadata.ensemble, "the metadata is then deleted with the ZooKeeper PVCs"));
       }
       // A previous teardown that kept the data has deleted the ServiceAccount of the Job.
       for (const ComparedObject& object : input_.objects) {
         if (object.kind != "ServiceAccount" || object.namespace_ != job.namespace_) continue;
         if (object.name != member_at(job.tree, "spec.template.spec")->text_at("serviceAccountName")) continue;
-        stage.actions.push_back(kubectl::apply(object.namespace_, "Apply " + kubectl::title_of(object) + " for the Job", {object.tree}));
+        stage.actions.push_back(steps::apply({&object}));
+        stage.actions.back().what += " for the Job";
       }
-      kubectl::run_job(job, "deletes the metadata", std::chrono::minutes(30), stage.actions);
-      stage.actions.push_back(kubectl::remove(job));
+      steps::run_job(job, "deletes the metadata", std::chrono::minutes(30), stage.actions);
+      stage.actions.push_back(steps::remove(job));
       out_.stages.push_back(std::move(stage));
     }
   }
@@ -128,7 +129,7 @@ class TeardownPlanner {
     stage.title = "Delete the remaining objects that store no data";
     for (auto object = input_.objects.rbegin(); object != input_.objects.rend(); ++object) {
       if (is_workload(*object) || is_data(*object) || goes_with_workload(*object)) continue;
-      stage.actions.push_back(kubectl::remove(*object));
+      stage.actions.push_back(steps::remove(*object));
     }
     if (!stage.actions.empty()) out_.stages.push_back(std::move(stage));
   }
@@ -139,10 +140,10 @@ class TeardownPlanner {
     stage.risk = Risk::data_loss;
     for (const ComparedObject& object : input_.objects) {
       if (object.kind == "StatefulSet") add_claims(object, stage);
-      if (object.kind == "PersistentVolumeClaim") add(kubectl::remove(object), size_of(object, "spec.resources.requests.storage"), stage);
+      if (object.kind == "PersistentVolumeClaim") add(steps::remove(object), size_of(object, "spec.resources.requests.storage"), stage);
     }
     for (const ComparedObject& object : input_.objects) {
-      if (object.kind == "PersistentVolume") add(kubectl::remove(object), size_of(object, "spec.capacity.storage"), stage);
+      if (object.kind == "PersistentVolume") add(steps::remove(object), size_of(object, "spec.capacity.storage"), stage);
     }
     if (stage.actions.empty()) return;
     if (input_.delete_data) {
@@ -168,10 +169,9 @@ class TeardownPlanner {
     for (const ComparedObject& object : input_.objects) {
       const Value& nfs = at(object.tree, {"spec", "nfs"});
       if (object.kind == "PersistentVolume" && !nfs.is_null()) {
-        out_.notes.push_back(
-            concat({"The long-term data in ", nfs.text_at("server"), ":", nfs.text_at("path"), " remains on the NFS server after ",
-                    kubectl::title_of(object),
-                    " is deleted. Delete that data manually; a new cluster cannot use that directory until it is empty."}));
+        out_.notes.push_back(concat(
+            {"The long-term data in ", nfs.text_at("server"), ":", nfs.text_at("path"), " remains on the NFS server after ",
+             title_of(object), " is deleted. Delete that data manually; a new cluster cannot use that directory until it is empty."}));
       }
       const Value& settings = at(object.tree, "data");
       if (object.node->component == Component::bookie && object.node->role == Role::config_map && keeps_bookie_metadata(settings)) {
@@ -212,12 +212,12 @@ class TeardownPlanner {
       for (std::int64_t i = 0; i < replicas_of(set).value_or(0); ++i) {
         const std::string name =
             std::string(claim.find("metadata")->text_at("name")) + "-" + names::pod(set.name, static_cast<std::int32_t>(i));
-        add(kubectl::remove_claim(set.namespace_, name), text, stage);
+        add(steps::remove_claim(set, i, name), text, stage);
       }
     }
     const Value* selector = member_at(set.tree, "spec.selector.matchLabels");
     if (selector == nullptr || !selector->is_map()) return;
-    stage.actions.push_back(kubectl::remove_claims(set, *selector));
+    stage.actions.emplace_back(steps::remove_claims(set, *selector)).preconditions.removed_pod = {set.name, 0};
   }
 
   const TeardownInput& input_;

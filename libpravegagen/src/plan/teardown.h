@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 
 namespace pvg {
 

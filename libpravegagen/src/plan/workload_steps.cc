@@ -4,10 +4,7 @@
 
 #include "compare/object_shapes.h"
 #include "graph/images.h"
-#include "model/scripts.h"
-#include "model/shell_template.h"
-#include "model/zookeeper_ports.h"
-#include "plan/kubectl.h"
+#include "operations/steps.h"
 #include "resources/object_names.h"
 #include "resources/version.h"
 #include "text/trim.h"
@@ -56,18 +53,12 @@ std::string change_title(const std::string& subject, const WorkloadChange& what,
   return (what.image_after.empty() ? "Update " + subject + ": " : "") + join(parts, ", ");
 }
 
-std::string downgrade_check(const ComparedObject& workload, const WorkloadChange& what) {
-  constexpr std::string_view kScript =
-#include "shell/rollout-check-downgrade.sh.inc"
-      ;
-  if (what.image_after.empty()) return {};
+bool is_upgrade(const WorkloadChange& what) {
+  if (what.image_after.empty()) return false;
   const ImageName before = parse_image(what.image_before);
   ImageName after = before;  // Only the tags count, because an upgrade can also move to another repository.
   after.tag = parse_image(what.image_after).tag;
-  if (version_step(before, after) != VersionStep::up) return {};
-  return shell_command(kScript, {{"__KUBECTL__", kubectl::command(workload.namespace_, {})},
-                                 {"__NAME__", scripts::quoted(kubectl::name_of(workload))},
-                                 {"__IMAGE__", scripts::quoted(what.image_after)}});
+  return version_step(before, after) == VersionStep::up;
 }
 
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {
@@ -85,23 +76,25 @@ void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Sta
   for (const ClaimGrowth& growth : what.growth) {
     for (std::int64_t i = 0; i < what.replicas_before.value_or(0); ++i) {
       const std::string claim = growth.claim_template + "-" + names::pod(workload.name, static_cast<std::int32_t>(i));
-      stage.actions.push_back(kubectl::grow_claim(workload.namespace_, claim, growth.size));
+      stage.actions.push_back(steps::grow_claim(workload.namespace_, claim, growth.size));
     }
   }
 }
 
 void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage& stage) {
   if (workload.kind != "StatefulSet") {
-    stage.actions.push_back(kubectl::remove(workload));
+    stage.actions.push_back(steps::remove_for(workload));
     return;
   }
   const Value* selector = member_at(workload.tree, "spec.selector.matchLabels");
   if (what.selector && selector != nullptr && selector->is_map()) {
     for (std::int64_t i = 0; i < what.replicas_before.value_or(0); ++i) {
-      stage.actions.push_back(kubectl::label_pod(workload, i, *selector));
+      stage.actions.push_back(steps::label_pod(workload, i, *selector));
     }
   }
-  stage.actions.push_back(kubectl::remove_alone(workload));
+  stage.actions.push_back(steps::remove_for(workload));
+  if (what.replicas_before)
+    stage.actions.back().preconditions.replicas = {*what.replicas_before, what.replicas_after.value_or(*what.replicas_before)};
 }
 
 bool is_ordered(const ComparedObject& workload) {
@@ -112,9 +105,9 @@ bool is_ordered(const ComparedObject& workload) {
 void add_gate_of_new_set(const ComparedObject& set, const WorkloadChange& what, std::optional<std::int64_t> replicas, Stage& stage) {
   if (!replicas) return;
   if (!what.new_claims.empty()) {
-    stage.gates.push_back(kubectl::replace_pods(set, *replicas, kubectl::PodOrder::first_first));
+    stage.gates.push_back(steps::replace_pods(set, *replicas, steps::PodOrder::first_first));
   } else if (what.pods && what.updates_itself) {
-    stage.gates.push_back(kubectl::all_updated(set, *replicas));
+    stage.gates.push_back(steps::all_updated(set, *replicas));
   }
 }
 
@@ -122,22 +115,10 @@ void add_gate(const ComparedObject& workload, bool updates_itself, std::optional
   const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
   const bool on_delete = strategy != nullptr && strategy->is_string() && strategy->string() == "OnDelete";
   if (on_delete && (!updates_itself || replicas.value_or(0) > 0)) {
-    stage.gates.push_back(kubectl::replace_pods(workload, replicas.value_or(1), kubectl::PodOrder::last_first));
+    stage.gates.push_back(steps::replace_pods(workload, replicas.value_or(1), steps::PodOrder::last_first));
   } else {
-    stage.gates.push_back(kubectl::rolled_out(workload));
+    stage.gates.push_back(steps::rolled_out(workload));
   }
-}
-
-Action tell_size(const ComparedObject& ensemble) {
-  const auto size = static_cast<std::int32_t>(replicas_of(ensemble).value_or(1));
-  const Value& containers = at(ensemble.tree, {"spec", "template", "spec", "containers"});
-  std::int32_t port = 0;
-  for (const Value& container : items(containers)) {
-    if (container.text_at("name") == names::kZookeeperContainer) port = zookeeper_ports(at(container, "ports")).client;
-  }
-  return kubectl::exec(ensemble, 0, names::kZookeeperContainer,
-                       "Store the new ensemble size (" + std::to_string(size) + ") of " + kubectl::title_of(ensemble) + " in ZooKeeper",
-                       scripts::zookeeper_size(ensemble.name, "localhost", "localhost", port, size));
 }
 
 Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const std::string& subject) {
@@ -148,8 +129,7 @@ Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const st
   stage.notes.emplace_back("No data is lost, because each remaining ZooKeeper member has a full copy.");
   for (std::int64_t i = members - 1; i >= replicas_of(ensemble).value_or(1); --i) {
     for (const std::string& claim : claim_templates(ensemble)) {
-      stage.actions.push_back(
-          kubectl::remove_claim(ensemble.namespace_, claim + "-" + names::pod(ensemble.name, static_cast<std::int32_t>(i))));
+      stage.actions.push_back(steps::remove_claim(ensemble, i, claim + "-" + names::pod(ensemble.name, static_cast<std::int32_t>(i))));
     }
   }
   return stage;
@@ -157,11 +137,11 @@ Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const st
 
 void wait_for_fewer(const ComparedObject& workload, const WorkloadChange& what, Stage& stage) {
   if (workload.kind != "StatefulSet") {
-    stage.gates.push_back(kubectl::only(workload, *what.replicas_after));
+    stage.gates.push_back(steps::scaled_down(workload, *what.replicas_after));
     return;
   }
   for (std::int64_t i = *what.replicas_before - 1; i >= *what.replicas_after; --i) {
-    stage.gates.push_back(kubectl::pod_gone(workload, i));
+    stage.gates.push_back(steps::pod_gone(workload, i));
   }
 }
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "compare/workload_change.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 
 namespace pvg {
 
@@ -15,8 +15,9 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 
 // The title of a stage that changes a workload. The subject is the result of group_title.
 [[nodiscard]] std::string change_title(const std::string& subject, const WorkloadChange& what, bool is_stepwise);
-// Returns shell commands that fail once the upgrade of the workload is complete. They are empty if the change is not an upgrade.
-[[nodiscard]] std::string downgrade_check(const ComparedObject& workload, const WorkloadChange& what);
+// Whether the new image has a higher version.
+[[nodiscard]] bool is_upgrade(const WorkloadChange& what);
+
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
 void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.
@@ -27,8 +28,6 @@ void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage
 // replaces none (stateful_set_control.go, processReplica); otherwise kubectl says too early that it is rolled out.
 void add_gate_of_new_set(const ComparedObject& set, const WorkloadChange& what, std::optional<std::int64_t> replicas, Stage& stage);
 void add_gate(const ComparedObject& workload, bool updates_itself, std::optional<std::int64_t> replicas, Stage& stage);
-// Writes the size that members of ZooKeeper compare their numbers with before they stop, by one of them; in hardened mode a Job does it.
-[[nodiscard]] Action tell_size(const ComparedObject& ensemble);
 // Takes away the claims of members that left, the last first, when there were so many: the others have all that these had. One that did not
 // hear that it is out would not start on its old volume.
 [[nodiscard]] Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const std::string& subject);

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "compare/live_objects.h"
+#include "operations/live_fields.h"
 #include "plan/live_query.h"
-#include "reconcile/conditions.h"
 #include "text/trim.h"
 #include "value/reader.h"
 
@@ -22,6 +22,7 @@ Value read_value(std::string id, const Read& request) {
   if (!request.namespace_.empty()) out.set("namespace", request.namespace_);
   if (!request.name.empty()) out.set("name", request.name);
   if (!request.label_selector.empty()) out.set("labelSelector", request.label_selector);
+  if (!request.dry_run.is_null()) out.set("dryRun", request.dry_run);
   return out;
 }
 
@@ -76,8 +77,8 @@ void Answers::read(const Read& request, Snapshot& snapshot) {
   const bool is_tolerated = (code == kNotFound && request.tolerate != Tolerate::nothing) ||
                             (code == kForbidden && request.tolerate == Tolerate::not_found_or_forbidden);
   if (answer.status.is_null() || is_tolerated || !snapshot.failure.empty()) return;
-  snapshot.failure =
-      concat({"cannot read ", request.kind, request.name.empty() ? " objects" : "/", request.name, ": ", answer.status.text_at("message")});
+  snapshot.failure = concat({request.dry_run.is_null() ? "cannot read " : "cannot create ", request.kind,
+                             request.name.empty() ? " objects" : "/", request.name, ": ", answer.status.text_at("message")});
   snapshot.is_forbidden = code == kForbidden || code == kUnauthorized;
 }
 

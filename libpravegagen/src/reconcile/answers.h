@@ -25,6 +25,7 @@ struct Read {
   std::string_view name = {};  // Empty for a list.
   Tolerate tolerate = Tolerate::not_found;
   std::string_view label_selector = {};
+  Value dry_run = {};  // The client sends this manifest as a dry run instead of reading the object.
 };
 
 // The result of one or more reads. The objects are complete only if there are no missing reads and there is no failure.

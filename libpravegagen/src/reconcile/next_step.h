@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "reconcile/answers.h"
-#include "reconcile/execution.h"
 
 namespace pvg::reconcile {
 
@@ -19,7 +18,7 @@ struct NextStep {
   std::string reason = {};  // One word for a condition, such as "JobFailed".
   std::string message = {};
   std::string_view origin = {};
-  Value action = {};  // The current entry of action_list().
+  Value action = {};  // The fields of the current stage, and the description of the current action in `what`.
   Value::List reads = {};
   Value::List writes = {};
   Value::List events = {};
@@ -27,19 +26,14 @@ struct NextStep {
   Value plan = {};
 
   std::vector<std::string> components = {};  // The components of the current and all later stages. An empty name stands for all.
-  std::int64_t waited_seconds = 0;           // For how long a wait for pods has made no progress.
+  std::int64_t waited_seconds = 0;           // For how long a wait has made no progress.
+  bool is_stalled = false;                   // The operator has reported the condition Stalled.
   bool has_finished_plan = false;            // A plan for this input is complete, including any requested restart or replacement.
-  // The digests of differences that came back after a plan had removed them, for example because an admission webhook changes the object.
-  // Planning them again would never end.
-  Value tolerated = {};
+  Value tolerated = {};                      // The digests of the tolerated differences (tolerance.h).
 };
 
 // Returns the step for a snapshot that is not complete.
 [[nodiscard]] NextStep incomplete_step(Snapshot snapshot);
-
-// Advances the actions that `progress` contains. Returns nothing if they have finished or are outdated; `verdict` says which.
-[[nodiscard]] std::optional<NextStep> continue_plan(Value& progress, const std::vector<ComparedObject>& live, bool accepts_missing_pods,
-                                                    std::int64_t now, Verdict& verdict);
 
 [[nodiscard]] Value step_value(NextStep step);
 

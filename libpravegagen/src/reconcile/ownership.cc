@@ -5,11 +5,11 @@
 
 #include "compare/live_objects.h"
 #include "compare/workload_change.h"
+#include "execution/writes.h"
 #include "graph/images.h"
+#include "operations/live_fields.h"
 #include "program/metadata.h"
-#include "reconcile/conditions.h"
 #include "reconcile/resource_status.h"
-#include "reconcile/writes.h"
 #include "text/trim.h"
 
 namespace pvg::reconcile {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "execution/writes.h"
 #include "model/checksum.h"
 #include "plan/restart.h"
 #include "program/metadata.h"
 #include "reconcile/resource_groups.h"
-#include "reconcile/writes.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 

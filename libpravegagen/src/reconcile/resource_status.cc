@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "operations/live_fields.h"
 #include "program/metadata.h"
-#include "reconcile/conditions.h"
 #include "resources/object_names.h"
 #include "status/cluster_status.h"
 #include "status/cluster_status_text.h"
@@ -39,9 +39,18 @@ std::int64_t timeout_minutes(const Value& resource) {
   return minutes > 0 ? minutes : kDefault;
 }
 
+// A client discards the progress of a failed step, so the condition Reconciling records since when the writes have failed.
+bool has_failed_for_long(const Value& resource, std::string_view now) {
+  const Value& reconciling = condition_of(resource, "Reconciling");
+  if (reconciling.text_at("reason") != "WriteFailed") return condition_of(resource, "Stalled").text_at("reason") == "WriteFailed";
+  const std::int64_t time = seconds_of(now).value_or(0);
+  return time - seconds_of(reconciling.text_at("lastTransitionTime")).value_or(time) >= timeout_minutes(resource) * 60;
+}
+
 // Pods often fail to start for a while, for example until an autoscaler has added a node. A rollout is therefore stalled only after the
 // timeout. Returns whether the step concerns the resource.
-bool describe_step(const NextStep& step, const Value& resource, ClusterStatus& health) {
+bool describe_step(const NextStep& step, const Value& resource, std::string_view now, ClusterStatus& health) {
+  if (step.state == State::done && health.conditions[0].holds && !step.message.empty()) health.conditions[0].message = step.message;
   const auto affects_it = [&](const std::string& component) { return affects(component, resource); };
   if (step.state == State::done || (!step.components.empty() && std::ranges::none_of(step.components, affects_it))) return false;
   const bool is_current = step.components.empty() || affects_it(step.components.front());
@@ -59,6 +68,7 @@ bool describe_step(const NextStep& step, const Value& resource, ClusterStatus& h
       message += ". Pods that are not ready: " + join(health.unready_pods, ", ");
     if (is_stalled) reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
   }
+  if (reason == "WriteFailed") is_stalled = has_failed_for_long(resource, now);
   // A cluster that only waits for an approval runs what its resource specifies.
   if (step.reason != "ApprovalRequired") health.conditions[0] = {"Ready", false, reason, message};
   health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
@@ -94,7 +104,7 @@ bool affects(std::string_view component, const Value& resource) {
 
 Value resource_status(const Value& resource, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
   ClusterStatus health = health_of(resource, live);
-  const bool is_changing = describe_step(step, resource, health);
+  const bool is_changing = describe_step(step, resource, now, health);
   // The version changes only when the upgrade is complete. Until then, the CRD admits a rollback to it.
   if (const std::string_view running = at(resource, "status").text_at("currentVersion"); is_changing && !running.empty()) {
     if (health.target_version.empty() && health.current_version != running) health.target_version = health.current_version;
@@ -106,7 +116,10 @@ Value resource_status(const Value& resource, const NextStep& step, const std::ve
   erase_if(status.find("members")->members(), [](const Member& member) { return member.value.is_null(); });
   for (Value& one : status.find("conditions")->items()) {
     const Value& old = condition_of(resource, one.text_at("type"));
-    const std::string_view time = old.text_at("status") == one.text_at("status") ? old.text_at("lastTransitionTime") : "";
+    const bool starts_failing =
+        one.text_at("type") == "Reconciling" && one.text_at("reason") == "WriteFailed" && old.text_at("reason") != "WriteFailed";
+    const std::string_view time =
+        old.text_at("status") == one.text_at("status") && !starts_failing ? old.text_at("lastTransitionTime") : "";
     if (!time.empty() || !now.empty()) one.set("lastTransitionTime", time.empty() ? now : time);
   }
   if (const std::int64_t generation = integer_at(resource, {"metadata", "generation"})) status.set("observedGeneration", generation);

@@ -57,7 +57,7 @@ void mark_changed_parts(const Stages& stages, const std::vector<ObjectDifference
   for (const Stage& stage : stages.stages) {
     for (const auto* actions : {&stage.actions, &stage.gates}) {
       for (const Action& action : *actions) {
-        mark(by_pod_or_workload, part_key(stage.component, action.step.namespace_, action.step.name));
+        mark(by_pod_or_workload, part_key(stage.component, action.object.namespace_, action.object.name));
       }
     }
   }

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 #include "topology/topology.h"
 
 namespace pvg::topology {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "compare/difference_text.h"
+#include "printers/bash.h"
 #include "text/source_lines.h"
 #include "text/trim.h"
 #include "topology/changed_parts.h"
@@ -153,7 +154,7 @@ std::string action_list(std::string_view title, const std::vector<Action>& actio
   std::string out;
   for (const Action& action : actions) {
     // A command that reads manifests from its standard input is meaningless without them.
-    const std::string command = action.manifests.empty() ? preformatted(action.shown.empty() ? action.command : action.shown, false) : "";
+    const std::string command = action.manifests() == nullptr ? preformatted(bash::summary(action), false) : "";
     out += tagged("li", escaped(action.what) + command) + "\n";
   }
   return out.empty() ? out : tagged("h3", title) + tagged("ul", out);

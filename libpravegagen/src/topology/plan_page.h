@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
-#include "plan/stages.h"
+#include "operations/stages.h"
 #include "text/diagnostic.h"
 #include "text/source.h"
 #include "topology/topology.h"

@@ -1,0 +1,137 @@
+#include "apply/run_stages.h"
+
+#include <algorithm>
+#include <chrono>
+#include <stdexcept>
+#include <utility>
+
+#include "apply/transport.h"
+#include "operations/live_fields.h"
+#include "text/trim.h"
+
+namespace cli {
+
+namespace {
+
+using pvg::execution::Execution;
+using pvg::execution::Outcome;
+
+class TaskRunner {
+ public:
+  TaskRunner(Session& session, const pvg::execution::Policy& policy, pvg::execution::KnownContent& known)
+      : session_(session), transport_(session), policy_(policy), known_(known) {}
+
+  // Returns when the current task is complete.
+  void run(Execution& plan) {
+    using pvg::execution::Verdict;
+    const pvg::Action action = plan.tasks().front().action;
+    for (const std::size_t remaining = plan.tasks().size(); plan.tasks().size() == remaining;) {
+      Execution attempt = plan;
+      const auto now = std::chrono::duration_cast<std::chrono::seconds>(Session::Clock::now().time_since_epoch());
+      const Outcome outcome = attempt.advance(transport_, policy_, now.count());
+      switch (outcome.verdict) {
+        case Verdict::finished: break;
+        case Verdict::write:
+          if (!send(outcome)) continue;
+          break;
+        case Verdict::wait: pause(action, outcome); break;
+        case Verdict::stalled:
+          throw Stopped(kDifferences, pvg::concat({"no progress for ", duration_text(std::chrono::seconds(outcome.idle_seconds)), ": ",
+                                                   outcome.detail, "; run 'pravegagen status' to find the cause"}));
+        case Verdict::failed:
+          session_.display().print_output(
+              session_.attempt(action.object.namespace_, {"logs", kubectl_argument(action.object), "--tail=20"}).output);
+          throw Stopped(kBlocked, outcome.detail);
+        case Verdict::rejected: throw Stopped(kCannotReadOrWrite, outcome.detail);
+        case Verdict::outdated: throw Stopped(kDifferences, outcome.detail);
+      }
+      plan = std::move(attempt);
+    }
+  }
+
+ private:
+  // A write can conflict with a controller, so the executor decides again a few times.
+  bool send(const Outcome& outcome) {
+    constexpr int kAttempts = 8;
+    Session::Reply reply = transport_.send(outcome.writes);
+    if (reply.failure && ++failures_ < kAttempts) {
+      session_.sleep(failures_ * std::chrono::milliseconds(200));
+      return false;
+    }
+    session_.display().print_output(reply.errors);
+    if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
+    failures_ = 0;
+    known_.record(parse_json(std::move(reply.output)));
+    return true;
+  }
+
+  void pause(const pvg::Action& action, const Outcome& outcome) {
+    constexpr std::chrono::milliseconds kShortestPause(200);
+    constexpr std::chrono::seconds kLongestPause(5);
+    constexpr std::chrono::seconds kDiagnosisDelay(15);
+    constexpr std::chrono::seconds kRejectionLimit(60);
+    const Session::Clock::time_point now = Session::Clock::now();
+    if (std::exchange(detail_, outcome.detail) != outcome.detail) changed_at_ = now;
+    const auto events = [&](const std::string& selector) { return transport_.events(action.object.namespace_, selector); };
+    pvg::execution::Obstacle obstacle;
+    if (now - changed_at_ >= kDiagnosisDelay && !outcome.is_working) obstacle = find_obstacle(action, transport_, events);
+    if (!obstacle.needs_user) unobstructed_at_ = now;
+    if (now - unobstructed_at_ >= kRejectionLimit) throw Stopped(kBlocked, action.object.title() + " is blocked: " + obstacle.reason);
+    session_.display().set_detail(
+        pvg::concat({outcome.detail, obstacle.reason.empty() ? "" : "; ", obstacle.reason,
+                     outcome.awaits_missing_pod ? ". If this change is the fix, run again with --accept=missing-pods" : ""}));
+    session_.sleep(std::clamp<Session::Clock::duration>((now - changed_at_) / 4, kShortestPause, kLongestPause));
+  }
+
+  Session& session_;
+  Transport transport_;
+  const pvg::execution::Policy& policy_;
+  pvg::execution::KnownContent& known_;
+  int failures_ = 0;
+  std::string detail_;
+  Session::Clock::time_point changed_at_;
+  Session::Clock::time_point unobstructed_at_;
+};
+
+}  // namespace
+
+pvg::Risk risk_of_stage(const pvg::Value& stage) {
+  using pvg::Risk;
+  for (const Risk risk : {Risk::none, Risk::rolling, Risk::disruptive, Risk::irreversible}) {
+    if (stage.text_at("risk") == risk_text(risk)) return risk;
+  }
+  return Risk::data_loss;
+}
+
+std::string stage_heading(const pvg::Value& stage) {
+  return pvg::concat({stage.text_at("title"), " [", risk_label(risk_of_stage(stage)), "]"});
+}
+
+Execution execution_of(const pvg::Value& plan) {
+  Execution out;
+  if (!out.start(plan)) throw std::logic_error("the plan contains an unknown operation");
+  return out;
+}
+
+void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_pods, pvg::execution::KnownContent& known) {
+  pvg::execution::Policy policy{.accepts_missing_pods = accepts_missing_pods, .updates_unchanged = true};
+  if (session.has_timeout()) policy.stall_seconds = 0;
+  std::string previous;
+  for (Execution execution = execution_of(plan); !execution.tasks().empty();) {
+    const pvg::Value stage = execution.tasks().front().stage;
+    const std::string position = std::to_string(integer_at(stage, {"number"})) + " of " + std::to_string(items(at(plan, "stages")).size());
+    if (std::exchange(previous, position) != position) session.display().begin_stage("Stage " + position + ": " + stage_heading(stage));
+    session.display().begin_step(execution.tasks().front().action.what);
+    try {
+      TaskRunner(session, policy, known).run(execution);
+    } catch (const Stopped& stop) {
+      session.display().end_step(false);
+      throw Stopped(stop.code(),
+                    "stopped in stage " + position + ": " + stop.what() + "\nTo continue, run the same command again." +
+                        (at(stage, "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input."));
+    }
+    session.display().end_step(true);
+  }
+}
+
+}  // namespace cli

@@ -1,0 +1,21 @@
+// Drives the library's executor through a confirmed plan: it sends the writes, pauses during waits, and shows the progress.
+#pragma once
+
+#include <string>
+
+#include "apply/session.h"
+#include "execution/diagnosis.h"
+#include "operations/stages.h"
+
+namespace cli {
+
+// Both take a stage of a plan in JSON.
+[[nodiscard]] pvg::Risk risk_of_stage(const pvg::Value& stage);
+[[nodiscard]] std::string stage_heading(const pvg::Value& stage);
+
+[[nodiscard]] pvg::execution::Execution execution_of(const pvg::Value& plan);
+
+// Records the written objects in `known`. Throws Stopped.
+void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_pods, pvg::execution::KnownContent& known);
+
+}  // namespace cli

@@ -1,0 +1,100 @@
+#include "apply/transport.h"
+
+#include <utility>
+
+#include "apply/update.h"
+#include "io/old_state.h"
+#include "program/metadata.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace cli {
+
+using pvg::ObjectRef;
+using pvg::Value;
+using pvg::execution::Write;
+
+std::string kubectl_argument(const ObjectRef& object) { return kubectl_type(object.api_version, object.kind) + "/" + object.name; }
+
+std::vector<Value> Transport::get(const std::vector<ObjectRef>& objects) {
+  Session::Words names;
+  for (const ObjectRef& object : objects) names.push_back(kubectl_argument(object));
+  return session_.get(objects.front().namespace_, std::move(names));
+}
+
+std::vector<Value> Transport::list(const ObjectRef& kind, const Value& labels) {
+  return session_.get(kind.namespace_, {kubectl_type(kind.api_version, kind.kind), "-l", selector_text(labels)});
+}
+
+std::optional<std::string> Transport::dry_run(const std::string& namespace_, const Value& manifest) {
+  Session::Words words = server_side_apply({});
+  words.emplace_back("--dry-run=server");
+  const Session::Reply reply = session_.retry(namespace_, words, compact_json(manifest));
+  if (!reply.failure) return "";
+  return pvg::trim(reply.errors).empty() ? *reply.failure : std::string(pvg::trim(reply.errors));
+}
+
+std::vector<Value> Transport::events(const std::string& namespace_, const std::string& field_selector) {
+  const Session::Reply reply = session_.attempt(namespace_, {"get", "events", "--field-selector=" + field_selector, "-o", "json"});
+  const Value found = reply.failure ? Value() : parse_json(reply.output);
+  std::vector<Value> out(items(at(found, "items")).begin(), items(at(found, "items")).end());
+  return out;
+}
+
+Session::Reply Transport::send(const std::vector<Write>& writes) {
+  const Write& write = writes.front();
+  const ObjectRef object = reference_of(write.live);
+  Session::Reply reply;
+  switch (write.verb) {
+    case Write::Verb::apply: return apply(writes);
+    case Write::Verb::update: return update_object(session_, write);
+    case Write::Verb::patch:
+      return session_.send(object.namespace_,
+                           {"patch", kubectl_argument(object), "--type=merge", "-p", compact_json(write.body), "-o", "json"}, {});
+    case Write::Verb::remove: reply = remove(object, write.body); break;
+    case Write::Verb::exec: reply = exec(object, write.body); break;
+  }
+  reply.output.clear();
+  return reply;
+}
+
+Session::Reply Transport::apply(const std::vector<Write>& writes) {
+  std::string_view namespace_;
+  Value::List manifests;
+  for (const Write& write : writes) {
+    if (namespace_.empty()) namespace_ = metadata_text(write.body, "namespace");
+    manifests.push_back(write.body);
+  }
+  const Value all = Value::map({{"apiVersion", "v1"}, {"kind", "List"}, {"items", std::move(manifests)}});
+  return session_.send(namespace_, server_side_apply(writes.front().field_manager), compact_json(all));
+}
+
+// Only a raw request can carry the UID. That request fails behind a proxy that adds a prefix to the path, so the fallback compares the
+// UID itself.
+Session::Reply Transport::remove(const ObjectRef& object, Value options) {
+  constexpr std::chrono::seconds kLongestDelay(10);
+  Session::Words by_name = {"delete", kubectl_argument(object), "--cascade=" + pvg::lower_case(options.text_at("propagationPolicy")),
+                            "--wait=false", "--ignore-not-found"};
+  if (options.find("gracePeriodSeconds") != nullptr) by_name.insert(by_name.end(), {"--force", "--grace-period=0"});
+  options.set("apiVersion", "v1");
+  options.set("kind", "DeleteOptions");
+  options.set("preconditions", Value::map({{"uid", object.uid}}));
+  const Session::Clock::time_point start = Session::Clock::now();
+  Session::Reply reply =
+      session_.send(object.namespace_, {"delete", "--raw", object.api_path(object.namespace_), "-f", "-"}, compact_json(options));
+  if (!reply.failure) return reply;
+  if (find(object).is_null()) return {};
+  // After a lost connection, the other preconditions are outdated.
+  return Session::Clock::now() - start > kLongestDelay ? reply : session_.send(object.namespace_, by_name, {});
+}
+
+Session::Reply Transport::exec(const ObjectRef& pod, const Value& request) {
+  Session::Words words = {"exec", kubectl_argument(pod), "-c", std::string(request.text_at("container")), "--"};
+  for (const Value& word : items(at(request, "command"))) words.push_back(word.string());
+  const Session::Reply reply = session_.attempt(pod.namespace_, words);
+  if (!reply.failure) return {};
+  session_.display().print_output(reply.output + reply.errors);
+  throw Stopped(kCannotReadOrWrite, "the command in " + pod.title() + " failed; see its output above");
+}
+
+}  // namespace cli

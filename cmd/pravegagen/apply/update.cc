@@ -1,0 +1,100 @@
+#include "apply/update.h"
+
+#include <utility>
+
+#include "apply/transport.h"
+#include "execution/writes.h"
+#include "value/json_writer.h"
+
+namespace cli {
+
+namespace {
+
+using pvg::Value;
+
+std::string manager_or_default(const std::string& manager) { return manager.empty() ? "kubectl" : manager; }
+
+// Returns the fields that a command would store, or a null value if the API server rejects the command. The annotation of a rolling restart
+// is ignored, because removing it would restart the pods again.
+Value dry_run_fields(Session& session, const pvg::ObjectRef& target, Session::Words words, const Value& manifest) {
+  words.emplace_back("--dry-run=server");
+  Session::Reply reply = session.retry(target.namespace_, words, compact_json(manifest));
+  if (reply.failure) return {};
+  const Value object = parse_json(std::move(reply.output));
+  Value spec = at(object, "spec");
+  if (!at(spec, {"template", "metadata", "annotations"}).is_null()) {
+    Value& metadata = *spec.find("template")->find("metadata");
+    Value& annotations = *metadata.find("annotations");
+    erase_if(annotations.members(), [](const pvg::Member& member) { return member.key.ends_with("restartedAt"); });
+    if (annotations.empty()) metadata.erase("annotations");
+  }
+  return Value::list({at(object, {"metadata", "labels"}), at(object, "data"), std::move(spec), at(object, "rules")});
+}
+
+// Makes `manager` the only owner of the object's fields, so that a later apply removes the fields that its manifest no longer sets.
+void remove_other_field_managers(Session& session, const pvg::ObjectRef& target, const std::string& manager) {
+  for (const Value& object : session.get(target.namespace_, {kubectl_argument(target), "--show-managed-fields"})) {
+    const Value::List& entries = items(at(object, {"metadata", "managedFields"}));
+    Value patch = Value::list({});
+    for (std::size_t i = entries.size(); i-- > 0;) {
+      const bool is_own = entries[i].text_at("manager") == manager && entries[i].text_at("operation") == "Apply";
+      if (is_own || entries[i].text_at("subresource") == "status") continue;
+      // The API server sorts the entries by time, so an index can refer to another entry by now.
+      const std::string path = "/metadata/managedFields/" + std::to_string(i);
+      patch.push_back(Value::map({{"op", "test"}, {"path", path + "/manager"}, {"value", entries[i].text_at("manager")}}));
+      patch.push_back(Value::map({{"op", "remove"}, {"path", path}}));
+    }
+    // If this patch fails, the object is still up to date, and its next update repeats the cleanup.
+    if (!patch.empty())
+      static_cast<void>(session.attempt(target.namespace_, {"patch", kubectl_argument(target), "--type=json", "-p", compact_json(patch)}));
+  }
+}
+
+}  // namespace
+
+Session::Words server_side_apply(const std::string& field_manager) {
+  return {"apply", "--server-side", "--force-conflicts", "--field-manager=" + manager_or_default(field_manager), "-f", "-", "-o", "json"};
+}
+
+Session::Reply update_object(Session& session, const pvg::execution::Write& write) {
+  const pvg::ObjectRef target = reference_of(write.live);
+  const Session::Words apply = server_side_apply(write.field_manager);
+  const Value& manifest = write.body;
+  // Each request requires the version that the previous one stored. The first requires the version on which the executor decided.
+  Value live = write.live;
+  const auto send = [&](const Session::Words& words, const Value& body) {
+    Session::Reply reply = session.send(target.namespace_, words, compact_json(with_preconditions(live, body, true)));
+    if (!reply.failure) live = parse_json(reply.output);
+    return reply;
+  };
+
+  const Value& replicas = at(write.live, {"spec", "replicas"});
+  if (!replicas.is_null() && at(manifest, {"spec", "replicas"}).is_null()) {
+    // A replica count without an owner would be reset to 1, so its ownership is first given to another field manager.
+    const Value count = Value::map({{"apiVersion", target.api_version},
+                                    {"kind", target.kind},
+                                    {"metadata", Value::map({{"name", target.name}})},
+                                    {"spec", Value::map({{"replicas", replicas}})}});
+    const Session::Reply reply = send(server_side_apply("autoscaler"), count);
+    return reply.failure ? reply : send(apply, manifest);
+  }
+
+  // An apply keeps the fields of other managers, and a replace removes them. An admission webhook can set immutable fields when an object
+  // is created: the common one, loadBalancerClass, is copied, and for any other the rejected replace is skipped.
+  Value replacement = with_finalizers(live, manifest);
+  const Value& balancer_class = at(write.live, {"spec", "loadBalancerClass"});
+  if (!balancer_class.is_null() && at(manifest, "spec").text_at("type") == "LoadBalancer" &&
+      at(manifest, {"spec", "loadBalancerClass"}).is_null()) {
+    replacement.find("spec")->set("loadBalancerClass", balancer_class);
+  }
+  const Session::Words replace = {"replace", "-f", "-", "-o", "json"};
+  const Value replaced = write.difference.is_null() ? Value() : dry_run_fields(session, target, replace, replacement);
+  if (!replaced.is_null() && !(replaced == dry_run_fields(session, target, apply, manifest))) {
+    if (Session::Reply reply = send(replace, replacement); reply.failure) return reply;
+  }
+  Session::Reply reply = send(apply, manifest);
+  if (!reply.failure) remove_other_field_managers(session, target, manager_or_default(write.field_manager));
+  return reply;
+}
+
+}  // namespace cli

@@ -1,0 +1,327 @@
+# shellcheck shell=bash
+# The operations of a plan in bash. They mirror src/execution, and tests/simulation runs both. The printer copies only the functions that a
+# command uses, so a function must follow those that it calls, and an empty line must separate them. Comments are not copied.
+# No function relies on `set -e`. The caller sets ns to the namespace and defines preconditions.
+
+kube() { kubectl ${ns:+-n "$ns"} "$@"; }
+
+abort() { echo "$1" >&2; exit 1; }
+
+plan_outdated() { abort "$1, so this plan is outdated. Generate a new plan."; }
+
+# Usage: read_fields JSONPATH OBJECT... The result is in $fields, which is empty if no object exists.
+read_fields() {
+  for _ in 1 2 3; do
+    if fields=$(kube get "${@:2}" --ignore-not-found -o "jsonpath=$1"); then return; fi
+    sleep 1
+  done
+  exit 1
+}
+
+# Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
+poll() {
+  local waiting seen='|' since=$SECONDS rejections=0
+  started=$SECONDS target=
+  until waiting= && "$@"; do
+    if [ -z "$waiting" ]; then
+      ((++rejections < 6)) || exit 1
+    elif [[ $seen != *"|$waiting|"* ]]; then
+      seen+="$waiting|" since=$SECONDS rejections=0
+      echo "    $waiting" >&2
+    fi
+    ((SECONDS - since < 1800)) || abort "No progress for 30 minutes: $waiting"
+    sleep $((SECONDS - started < 60 ? 1 : 5))
+  done
+}
+
+not_yet() { waiting=$1; return 1; }
+
+read_workload() {
+  read_fields '{.metadata.generation},{.status.observedGeneration},{.spec.replicas},{.status.replicas},{.status.updatedReplicas},{.status.readyReplicas},{.status.availableReplicas},{.status.currentRevision},{.status.updateRevision},{.spec.updateStrategy.rollingUpdate.partition},{.spec.minReadySeconds},{.spec.podManagementPolicy}/{.spec.updateStrategy.type},{.metadata.annotations.pravegagen\.io/restart}' "$1"
+  [ -n "$fields" ] || plan_outdated "$1 does not exist"
+  IFS=, read -r generation observed desired running updated ready available current latest partition min_ready policy restart <<<"$fields"
+}
+
+read_observed() {
+  read_workload "$1"
+  ((observed >= generation)) || not_yet 'Kubernetes has not started to roll out the change'
+}
+
+# Usage: read_pods SET COUNT. One more pod is requested, because kubectl prints a list only for several names.
+read_pods() {
+  local i name uid revision state deleted names=()
+  uids=() revisions=() states=()
+  for ((i = 0; i <= $2 || i < 2; i++)); do names+=("pod/$1-$i") uids[i]='' revisions[i]='' states[i]=absent; done
+  read_fields '{range .items[*]}{.metadata.name},{.metadata.uid},{.metadata.labels.controller-revision-hash},{.status.conditions[?(@.type=="Ready")].status},{.metadata.deletionTimestamp}{"\n"}{end}' "${names[@]}"
+  while IFS=, read -r name uid revision state deleted; do
+    [ -n "$name" ] || continue
+    i=${name##*-}
+    uids[i]=$uid revisions[i]=$revision states[i]=unready
+    if [ -n "$deleted" ]; then states[i]=terminating; elif [ "$state" = True ]; then states[i]=ready; fi
+  done <<<"$fields"
+}
+
+# Usage: pods_ready SET COUNT STRICT
+pods_ready() {
+  [ "${MISSING_PODS-}" != accepted ] || return 0
+  local i tolerated=none
+  read_workload "statefulset/$1"
+  if ! "$3"; then
+    ((ready > 0)) || return 0
+    [ "$current" = "$latest" ] || tolerated=$latest
+  fi
+  read_pods "$1" "$2"
+  for ((i = $2 - 1; i >= 0; i--)); do
+    if [ "${states[i]}" = ready ]; then
+      [ "$policy" != Parallel/RollingUpdate ] || tolerated=none
+    elif [ "${revisions[i]}" != "$tolerated" ]; then
+      ((i < desired)) || plan_outdated "statefulset/$1 has $desired replicas"
+      not_yet "Pod $1-$i is not ready. If this change is the fix, set the environment variable MISSING_PODS=accepted." || return
+    fi
+  done
+}
+
+# Usage: has_replicas OBJECT COUNT...
+has_replicas() {
+  read_fields '{.spec.replicas}' "$1"
+  [[ -z $fields || " ${*:2} " == *" $fields "* ]] || plan_outdated "$1 has $fields replicas instead of $2"
+}
+
+has_at_most() {
+  read_fields '{.spec.replicas}' "$1"
+  ((fields <= $2)) || plan_outdated "$1 has been scaled to $fields replicas"
+}
+
+is_absent() {
+  read_fields '{.metadata.uid}' "$1"
+  [ -z "$fields" ] || not_yet "$1 still exists"
+}
+
+is_ready() {
+  local state generation observed
+  read_fields '{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status},{.metadata.generation},{.status.conditions[?(@.type=="Ready")].observedGeneration}' "$1"
+  IFS=, read -r state generation observed <<<"$fields"
+  if [ "$state" != True ] || ((observed > 0 && observed < generation)); then not_yet "$1 is not ready"; fi
+}
+
+is_still_unready() {
+  if is_ready "$1"; then plan_outdated "$1 is ready again"; fi
+  waiting=
+}
+
+dry_run() {
+  kube apply --server-side --force-conflicts --dry-run=server -f - <<<"$1" >/dev/null || abort 'The API server rejects the replacement, so the object was not deleted.'
+}
+
+# Usage: reject_downgrade WORKLOAD IMAGE
+reject_downgrade() {
+  read_fields '{.spec.template.spec.containers[0].image} {.status.observedGeneration} {.status.updatedReplicas} {.status.readyReplicas},{.metadata.generation} {.spec.replicas} {.spec.replicas}' "$1"
+  [[ ${DOWNGRADE-} == accepted || ${fields%,*} != "$2 ${fields#*,}" ]] ||
+    abort 'The upgrade has succeeded, and the older version might not read data written by the newer version. Restore a backup instead. To roll back anyway, set the environment variable DOWNGRADE=accepted.'
+}
+
+rolled_out() {
+  read_observed "$1" || return
+  if ((updated < desired - partition || available < desired)); then
+    not_yet "Pods up-to-date: $((updated)), ready: $((available)) of $desired"
+  elif [[ $1 == deployment/* ]] && ((running > updated)); then
+    not_yet 'Old pods are still running'
+  fi
+}
+
+# Usage: has_pods WORKLOAD running|updated COUNT
+has_pods() {
+  preconditions && read_observed "$1" || return
+  (($2 == $3 || $2 == desired)) || not_yet "Pods $2: $(($2)) of $3"
+}
+
+was_deleted() { preconditions && is_absent "$1"; }
+
+# Usage: job_complete JOB SECONDS
+job_complete() {
+  local failed ready active
+  preconditions || return
+  if kube wait --for=condition=complete "$1" --timeout=10s 2>/dev/null; then return; fi
+  read_fields '{.status.conditions[?(@.type=="Failed")].status},{.status.ready},{.status.active}' "$1"
+  [ -n "$fields" ] || plan_outdated "$1 does not exist"
+  IFS=, read -r failed ready active <<<"$fields"
+  if [ "$failed" = True ] || ((SECONDS - started >= $2)); then
+    kube logs "$1" --tail=20 >&2
+    abort "$1 failed or timed out."
+  fi
+  ((${ready:-active} > 0)) || not_yet 'The Job has no running pod' || return
+  since=$SECONDS
+  not_yet 'The Job has not finished'
+}
+
+# Usage: delete_uid OBJECT PATH UID POLICY [GRACE_PERIOD]. Only a raw request can carry the UID. That request fails behind a proxy that adds
+# a prefix to the path, so the fallback compares the UID itself.
+delete_uid() {
+  if kube delete --raw "$2" -f - >/dev/null 2>&1 <<<'{"apiVersion":"v1","kind":"DeleteOptions","preconditions":{"uid":"'"$3"'"},"propagationPolicy":"'"$4"'"'"${5:+,\"gracePeriodSeconds\":$5}}"; then return; fi
+  read_fields '{.metadata.uid}' "$1"
+  [ "$fields" != "$3" ] || kube delete "$1" --cascade="$(tr BFO bfo <<<"$4")" --wait=false --ignore-not-found ${5:+--force --grace-period="$5"}
+}
+
+# Usage: delete_object OBJECT PATH PLANNED_UID POLICY WAITS [GRACE_PERIOD]. The path has an @ in place of the namespace.
+delete_object() {
+  local uid namespace deleted
+  read_fields '{.metadata.uid},{.metadata.namespace},{.metadata.deletionTimestamp}' "$1"
+  IFS=, read -r uid namespace deleted <<<"$fields"
+  target=${target:-${3:-$uid}}
+  [[ $fields && $uid == "$target" ]] || return 0
+  preconditions || return
+  if [[ -z $deleted || ${6-} ]]; then
+    delete_uid "$1" "${2/@/$namespace}" "$uid" "$4" "${6-}" || return
+    read_fields '{.metadata.uid}' "$1"
+    [ "$fields" = "$uid" ] || return 0
+  fi
+  ! "$5" || not_yet "$1 still exists"
+}
+
+# Usage: delete_selected TYPE PATH SELECTOR
+delete_selected() {
+  local found name
+  found=$(kube get "$1" -l "$3" -o name) || exit
+  for name in $found; do poll delete_object "$name" "$2${name#*/}" '' Background true; done
+}
+
+# Usage: delete_pod SET ORDINAL UID
+delete_pod() {
+  if [ -z "$ns" ]; then read_fields '{.metadata.namespace}' "statefulset/$1"; fi
+  delete_uid "pod/$1-$2" "/api/v1/namespaces/${ns:-$fields}/pods/$1-$2" "$3" Background
+}
+
+delete_broken_pods() {
+  local i
+  read_observed "statefulset/$1" || return
+  for ((i = 0; i < desired; i++)); do
+    ((i > 0)) || read_pods "$1" "$desired"
+    [[ ${states[i]} == unready && ${revisions[i]} != "$latest" ]] || continue
+    delete_pod "$1" "$i" "${uids[i]}" || return
+    read_pods "$1" "$desired"
+  done
+}
+
+# Usage: replace_pods SET ascending|descending|restart
+replace_pods() {
+  local i n uid next='' down='' broken='' new_down='' old=()
+  read_observed "statefulset/$1" || return
+  read_pods "$1" "$desired"
+  if [[ $2 == restart && ${restart%% *} != "$generation" ]]; then
+    restart="$generation ${uids[*]:0:desired}"
+    kube patch "statefulset/$1" --type=merge -p '{"metadata":{"annotations":{"pravegagen.io/restart":"'"$restart"'"}}}' || return
+    read_pods "$1" "$desired"
+  fi
+  for ((n = 0; n < desired; n++)); do
+    if [ "$2" = ascending ]; then i=$n; else i=$((desired - 1 - n)); fi
+    old[i]=false
+    if [[ ${states[i]} == *ready && ($2 == restart && "$restart " == *" ${uids[i]} "* || $2 != restart && ${revisions[i]} != "$latest") ]]; then old[i]=true; fi
+    case ${old[i]}/${states[i]} in true/unready) broken=${broken:-$i} ;; false/unready) new_down=$i ;; esac
+    [ "${states[i]}" = ready ] || down=${down:-$i}
+    [ "${old[i]}/${states[i]}" = false/ready ] || next=${next:-$i}
+  done
+  if [[ $broken && ($2 == restart || $2 == descending && -z $new_down) ]]; then next=$broken; fi
+  if [ -z "$down" ] && ((min_ready > 0 && available < desired)); then not_yet 'A pod has not been ready for minReadySeconds yet' || return; fi
+  [ -n "$next" ] || return 0
+  "${old[next]}" || not_yet "Pod/$1-$next is not ready" || return
+  uid=${uids[next]}
+  if [ "${states[next]}" = ready ]; then
+    [[ -z $down || $2/${MISSING_PODS-} == ascending/accepted ]] || not_yet "Pod/$1-$down is not ready" || return
+    preconditions || return
+  fi
+  delete_pod "$1" "$next" "$uid" && not_yet "Pod/$1-$next is not ready"
+}
+
+restart_deployment() {
+  local mark=
+  read_workload "$1"
+  [ "$restart" != started ] || return 0
+  [ -z "$restart" ] || mark='"metadata":{"annotations":{"pravegagen.io/restart":"started"}},'
+  kube patch "$1" --type=merge -p "{$mark"'"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"generation '"$generation"'"}}}}}'
+}
+
+# Usage: patch_object OBJECT PATCH [SCALES_DOWN_TO]
+patch_object() {
+  local patch=$2
+  read_fields '{.metadata.resourceVersion},{.spec.replicas}' "$1"
+  [ -n "$fields" ] || return 0
+  if [ -n "${3-}" ]; then
+    ((${fields#*,} > $3)) || return 0
+    patch=${patch/@/${fields%,*}}
+  fi
+  preconditions && kube patch "$1" --type=merge -p "$patch"
+}
+
+scale_to() {
+  local version count next
+  read_fields '{.metadata.resourceVersion},{.spec.replicas}' "$1"
+  [ -n "$fields" ] || plan_outdated "$1 does not exist"
+  version=${fields%,*} count=${fields#*,}
+  ((count != $2)) || return 0
+  if [[ $1 == statefulset/* ]] && ((count > $2)); then is_absent "pod/${1#*/}-$count" || return; fi
+  next=$((count - 1 > $2 ? count - 1 : $2))
+  preconditions && kube patch "$1" --type=merge -p '{"metadata":{"resourceVersion":"'"$version"'"},"spec":{"replicas":'"$next"'}}' || return
+  ((next == $2)) || not_yet "Scaled to $next"
+}
+
+# Usage: with_manifests FIELD_MANAGER HELM_RELEASE_SOURCE STEP... It reads the manifests from standard input.
+with_manifests() {
+  local manifests manager=$1
+  manifests=$(cat)
+  if [ -n "$2" ]; then
+    ns=${2%/*} read_fields '{.metadata.annotations.meta\.helm\.sh/release-name}/{.metadata.annotations.meta\.helm\.sh/release-namespace}' "configmap/${2#*/}"
+    [ -n "$fields" ] || plan_outdated "configmap/${2#*/} does not exist"
+    manifests=$(kube annotate --local --overwrite -f - -o json "meta.helm.sh/release-name=${fields%/*}" "meta.helm.sh/release-namespace=${fields#*/}" <<<"$manifests") || exit
+  fi
+  poll "${@:3}"
+}
+
+server_side_apply() { kube apply --server-side --force-conflicts --field-manager="$manager" -f - "$@"; }
+
+apply_objects() {
+  if (($# == 1)); then read_fields '{.metadata.deletionTimestamp}' "$1"; else read_fields '{.items[*].metadata.deletionTimestamp}' "$@"; fi
+  [ -z "$fields" ] || not_yet 'A previous object of the same name is still being deleted' || return
+  preconditions && server_side_apply <<<"$manifests"
+}
+
+# Usage: update_keeping_replicas OBJECT HEAD. A replica count without an owner would be reset to 1, so another field manager takes it first.
+update_keeping_replicas() {
+  preconditions && read_workload "$1" || return
+  manager=autoscaler server_side_apply <<<"$2"'{"replicas":'"$desired"'}}' && server_side_apply <<<"$manifests"
+}
+
+merged_manifest() { kube patch --local -f - --type=merge -p "$1" -o json <<<"$manifests"; }
+
+# Usage: update_object OBJECT KEEPS_LOAD_BALANCER_CLASS. cmd/pravegagen/apply/update.cc explains the method.
+update_object() {
+  local version class finalizers metadata='' whole=$manifests applied replaced others compared='jsonpath={.metadata.labels}{.data}{.spec}{.rules}'
+  read_fields '{.metadata.resourceVersion},{.spec.loadBalancerClass},{.metadata.finalizers}' "$1"
+  IFS=, read -r version class finalizers <<<"$fields"
+  "$2" || class=
+  [[ $1 == statefulset/* ]] || version=
+  [ -z "$version" ] || metadata='"resourceVersion":"'$version'"'
+  [ -z "$finalizers" ] || metadata+=${metadata:+,}'"finalizers":'$finalizers
+  [ -z "$class" ] || class=',"spec":{"loadBalancerClass":"'$class'"}'
+  preconditions || return
+  [ -z "$metadata$class" ] || whole=$(merged_manifest '{"metadata":{'"$metadata}$class}") || exit
+  applied=$(server_side_apply --dry-run=server -o "$compared" <<<"$manifests" 2>/dev/null | sed -E 's/,"[^"]*restartedAt":"[^"]*"//; s/"[^"]*restartedAt":"[^"]*",?//')
+  if replaced=$(kube replace -f - --dry-run=server -o "$compared" <<<"$whole" 2>/dev/null) && [ "$replaced" != "$applied" ]; then
+    replaced=$(kube replace -f - -o 'jsonpath={.metadata.resourceVersion}' <<<"$whole") || return
+    version=${version:+$replaced} whole=
+  fi
+  if [ -z "$version" ]; then whole=$manifests; elif [[ -z $whole || $finalizers ]]; then whole=$(merged_manifest '{"metadata":{"resourceVersion":"'"$version"'"}}') || exit; fi
+  server_side_apply <<<"$whole" || return
+  read_fields '{range .metadata.managedFields[*]}{.manager}/{.operation}/{.subresource}{"\n"}{end}' "$1" --show-managed-fields
+  others=$(awk -F/ -v own="$manager/Apply/" 'NF == 3 && $0 != own && $3 != "status" { path = "\"path\":\"/metadata/managedFields/" NR - 1
+    all = "{\"op\":\"test\"," path "/manager\",\"value\":\"" $1 "\"},{\"op\":\"remove\"," path "\"}" (all ? "," all : "") } END { print all }' <<<"$fields")
+  [ -z "$others" ] || kube patch "$1" --type=json -p "[$others]" || true
+}
+
+# Usage: expect_state OBJECT TITLE PATTERN...
+expect_state() {
+  local pattern
+  read_fields '{.metadata.uid} {.spec.replicas}' "$1"
+  #shellcheck disable=SC2053 # The expected states are glob patterns.
+  for pattern in "${@:3}"; do if [[ $fields == $pattern ]]; then return; fi; done
+  abort "$2 has changed since this plan was generated (current UID and replicas: ${fields:-none}). Generate a new plan."
+}

@@ -1,0 +1,112 @@
+#include "execution/conditions.h"
+
+#include <algorithm>
+
+#include "operations/live_fields.h"
+#include "text/trim.h"
+
+namespace pvg::execution {
+
+namespace {
+
+Outcome wait_for_count(std::int64_t count, std::int64_t total, std::string_view adjective) {
+  return {Verdict::wait, concat({"Pods ", adjective, ": ", std::to_string(count), " of ", std::to_string(total)})};
+}
+
+ObjectRef stateful_set(const std::string& namespace_, const std::string& name) { return {"apps/v1", "StatefulSet", namespace_, name}; }
+
+}  // namespace
+
+Outcome wait_for(const ObjectRef& object, std::string_view state) { return {Verdict::wait, concat({object.title(), " ", state})}; }
+
+Outcome missing_object(const ObjectRef& object) {
+  return {Verdict::outdated, object.title() + " was deleted or replaced after the plan was created"};
+}
+
+Outcome unexpected_count(const Value& workload) {
+  return {Verdict::outdated, concat({reference_of(workload).title(), " was scaled to ", std::to_string(desired_replicas(workload)),
+                                     " after the plan was created"})};
+}
+
+Outcome check_observed(const Value& workload) {
+  if (integer_at(workload, {"status", "observedGeneration"}) >= generation_of(workload)) return {};
+  return {Verdict::wait, "Kubernetes has not started to roll out the change"};
+}
+
+// This is the condition of `kubectl rollout status`, except that a StatefulSet's pods must also have been ready for minReadySeconds.
+Outcome check_rollout(const Value& workload) {
+  if (Outcome out = check_observed(workload); !is_met(out)) return out;
+  const std::int64_t desired = desired_replicas(workload);
+  const std::int64_t updated = integer_at(workload, {"status", "updatedReplicas"});
+  const std::int64_t available = integer_at(workload, {"status", "availableReplicas"});
+  const std::int64_t partition = integer_at(workload, {"spec", "updateStrategy", "rollingUpdate", "partition"});
+  if (updated < desired - partition) return wait_for_count(updated, desired, "up-to-date");
+  if (workload.text_at("kind") == "Deployment" && integer_at(workload, {"status", "replicas"}) > updated) {
+    return {Verdict::wait, "Old pods are still running"};
+  }
+  return available < desired ? wait_for_count(available, desired, "ready") : Outcome();
+}
+
+// The planned count is never reached if another program has scaled the workload, so the current desired count ends the wait too.
+Outcome check_count(const Value& workload, std::string_view field, std::string_view adjective, std::int64_t count) {
+  const std::int64_t actual = integer_at(workload, {"status", field});
+  return actual == count || actual == desired_replicas(workload) ? check_observed(workload) : wait_for_count(actual, count, adjective);
+}
+
+Outcome check_job(const Value& job) {
+  if (is_condition_true(job, "Complete")) return {};
+  if (is_condition_true(job, "Failed")) return {Verdict::failed, reference_of(job).title() + " failed"};
+  // A pending pod counts as active. Before Kubernetes 1.24, a Job reports only that count.
+  const bool runs = integer_at(job, {"status", at(job, {"status", "ready"}).is_null() ? "active" : "ready"}) > 0;
+  return {.verdict = Verdict::wait, .detail = runs ? "The Job has not finished" : "The Job has no running pod", .is_working = runs};
+}
+
+// A pod that the latest rollout broke is tolerated only if the next rollout replaces it before it stops a ready pod.
+Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Cluster& cluster, const Policy& policy) {
+  if (policy.accepts_missing_pods) return {};
+  const ObjectRef name = stateful_set(namespace_, required.set);
+  const Value set = cluster.find(name);
+  if (set.is_null()) return missing_object(name);
+  const Value& status = at(set, "status");
+  if (!required.strict && integer_at(status, {"readyReplicas"}) == 0) return {};
+  bool tolerates_updated = !required.strict && status.text_at("updateRevision") != status.text_at("currentRevision");
+  const std::vector<Value> pods = cluster.pods(name, required.replicas);
+  for (std::int64_t i = required.replicas - 1; i >= 0; --i) {
+    const Value& pod = pods[static_cast<std::size_t>(i)];
+    if (is_pod_ready(pod)) {
+      tolerates_updated = tolerates_updated && !rolls_in_parallel(set);
+    } else if (!tolerates_updated || !has_latest_revision(pod, set)) {
+      if (i >= desired_replicas(set)) return unexpected_count(set);
+      return {.verdict = Verdict::wait, .detail = "Pod " + name.pod(i).name + " is not ready", .awaits_missing_pod = true};
+    }
+  }
+  return {};
+}
+
+// The API server cannot enforce the conditions on pods, so those are read last.
+Outcome check_preconditions(const Action& action, const Value& object, Cluster& cluster, const Policy& policy) {
+  const Preconditions& required = action.preconditions;
+  const std::string& namespace_ = action.object.namespace_;
+  if (!required.dry_run.is_null() && !is_being_deleted(object)) {
+    const std::optional<std::string> problem = cluster.dry_run(namespace_, required.dry_run);
+    if (!problem) return {Verdict::wait, "The API server has not validated the replacement"};
+    if (!problem->empty()) {
+      return {Verdict::rejected,
+              concat({action.object.title(), " was not deleted, because the API server rejects its replacement: ", *problem})};
+    }
+  }
+  if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);
+  for (const ReadyPods& pods : required.ready_pods) {
+    if (Outcome out = check_pods(namespace_, pods, cluster, policy); !is_met(out)) return out;
+  }
+  if (!required.unready_pod.empty() && is_pod_ready(cluster.find({"v1", "Pod", namespace_, required.unready_pod}))) {
+    return {Verdict::outdated, "Pod/" + required.unready_pod + " is ready again"};
+  }
+  if (!required.removed_pod) return {};
+  const ObjectRef name = stateful_set(namespace_, required.removed_pod->set);
+  if (const Value set = cluster.find(name); desired_replicas(set) > required.removed_pod->ordinal) return unexpected_count(set);
+  const ObjectRef pod = name.pod(required.removed_pod->ordinal);
+  return action.object.kind != "PersistentVolumeClaim" || cluster.find(pod).is_null() ? Outcome() : wait_for(pod, "still exists");
+}
+
+}  // namespace pvg::execution

@@ -1,0 +1,71 @@
+#include "execution/diagnosis.h"
+
+#include <algorithm>
+
+#include "execution/writes.h"
+#include "operations/live_fields.h"
+#include "text/trim.h"
+
+namespace pvg::execution {
+
+namespace {
+
+std::string pod_problem(const Value& pod) {
+  const Value& scheduled = condition_of(pod, "PodScheduled");
+  if (scheduled.text_at("status") == "False") return concat({scheduled.text_at("reason"), ": ", scheduled.text_at("message")});
+  for (const std::string_view list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const Value& container : items(at(pod, {"status", list}))) {
+      const std::string_view reason = at(container, {"state", "waiting"}).text_at("reason");
+      if (!reason.empty()) return std::string(reason);
+    }
+  }
+  return {};
+}
+
+std::string content_key(const Value& object) { return concat({metadata_text(object, "namespace"), "/", reference_of(object).title()}); }
+
+}  // namespace
+
+Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::function<std::vector<Value>(const std::string&)>& events) {
+  const ObjectRef& target = action.object;
+  if (target.kind == "Pod") return {pod_problem(cluster.find(target))};
+  const Value owner = target.has_pods() ? cluster.find(target) : Value();
+  const Value& selector = at(owner, {"spec", "selector", "matchLabels"});
+  if (selector.empty() || is_being_deleted(owner)) return {};
+  if (is_condition_true(owner, "ReplicaFailure"))
+    return {concat({"FailedCreate: ", condition_of(owner, "ReplicaFailure").text_at("message")}), true};
+  const std::vector<Value> pods = cluster.list({"v1", "Pod", target.namespace_}, selector);
+  for (const Value& pod : pods) {
+    if (const std::string problem = pod_problem(pod); !problem.empty()) return {concat({metadata_text(pod, "name"), ": ", problem})};
+  }
+  // An Event outlives its cause, so it counts only while the controller has no other reason to omit a pod.
+  if (std::ssize(pods) >= (target.kind == "Job" ? 1 : desired_replicas(owner)) || !std::ranges::all_of(pods, is_pod_ready)) return {};
+  const std::vector<Value> failures = events(concat({"reason=FailedCreate,involvedObject.uid=", metadata_text(owner, "uid")}));
+  return failures.empty() ? Obstacle() : Obstacle{concat({"FailedCreate: ", failures.back().text_at("message")}), true};
+}
+
+void KnownContent::record(const Value& object) {
+  for (const Value& item : items(at(object, "items"))) record(item);
+  digests_[content_key(object)] = content_digest(object);
+}
+
+std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster& cluster) const {
+  for (const Task& task : tasks) {
+    const Action& action = task.action;
+    std::vector<ObjectRef> written;
+    if (const op::Manifests* manifests = action.manifests()) {
+      for (const Value& manifest : manifests->objects) written.push_back(reference_of(manifest));
+    } else if (action.is<op::Delete>() || action.is<op::Patch>() || action.is<op::Scale>()) {
+      written.push_back(action.object);
+    }
+    for (const ObjectRef& object : written) {
+      if (object.kind == "Job" || object.kind == "Pod") continue;
+      const Value live = cluster.find(object);
+      const auto known = digests_.find(content_key(live));
+      if (live.is_null() ? action.is<op::Apply>() : known == digests_.end() || known->second != content_digest(live)) return object.title();
+    }
+  }
+  return {};
+}
+
+}  // namespace pvg::execution

@@ -1,0 +1,35 @@
+// Explains why a wait lasts, and why a completed plan has not reached its goal.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "execution/cluster.h"
+#include "execution/execution.h"
+
+namespace pvg::execution {
+
+struct Obstacle {
+  std::string reason = {};  // For example, "zk-1: ImagePullBackOff". It is empty if no cause is known.
+  bool needs_user = false;  // The API server rejects the pods, for example because of a ResourceQuota.
+};
+
+// `events` returns the Events that match a field selector.
+[[nodiscard]] Obstacle find_obstacle(const Action& action, Cluster& cluster,
+                                     const std::function<std::vector<Value>(const std::string&)>& events);
+
+// Remembers the content of objects as they were planned or written, to tell the changes of other programs from those of admission webhooks.
+class KnownContent {
+ public:
+  // The value is an object or a List.
+  void record(const Value& object);
+  // Returns the title of an object that the tasks write and that another program has changed, or an empty string.
+  [[nodiscard]] std::string first_changed(const std::vector<Task>& tasks, Cluster& cluster) const;
+
+ private:
+  std::map<std::string, std::string> digests_;
+};
+
+}  // namespace pvg::execution

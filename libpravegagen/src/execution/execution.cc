@@ -1,0 +1,102 @@
+#include "execution/execution.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "operations/action_json.h"
+#include "operations/live_fields.h"
+#include "text/trim.h"
+
+namespace pvg::execution {
+
+Execution::Execution(const Value& saved)
+    : cursor_{std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"}))},
+      seen_states_(items(at(saved, "seenStates"))),
+      progressed_at_(integer_at(saved, {"progressedAt"})),
+      worked_at_(integer_at(saved, {"workedAt"})) {
+  for (const Value& task : items(at(saved, "tasks"))) {
+    if (!add(at(task, "stage"), task)) return;
+  }
+}
+
+Value Execution::saved() const {
+  Value::List list;
+  for (const Task& task : tasks_) {
+    list.push_back(action_value(task.action));
+    list.back().set("stage", task.stage);
+  }
+  return Value::map({{"tasks", std::move(list)},
+                     {"nextOrdinal", cursor_.next_ordinal},
+                     {"seenStates", seen_states_},
+                     {"progressedAt", progressed_at_},
+                     {"workedAt", worked_at_}});
+}
+
+bool Execution::add(const Value& stage, const Value& action) {
+  std::optional<Action> typed = action_from(action);
+  if (!typed) {
+    tasks_.clear();
+    return false;
+  }
+  tasks_.push_back({stage, std::move(*typed)});
+  return true;
+}
+
+void Execution::start(const Stages& plan) {
+  tasks_.clear();
+  cursor_ = {};
+  std::int64_t number = 0;
+  for (const Stage& one : plan.stages) {
+    const Value stage =
+        Value::map({{"number", ++number}, {"title", one.title}, {"component", one.component}, {"risk", risk_text(one.risk)}});
+    for (const auto* actions : {&one.actions, &one.gates}) {
+      for (const Action& action : *actions) tasks_.push_back({stage, action});
+    }
+  }
+}
+
+bool Execution::start(const Value& plan) {
+  start(Stages());
+  for (const Value& stage : items(at(plan, "stages"))) {
+    for (const std::string_view list : {"actions", "gates"}) {
+      for (const Value& action : items(at(stage, list))) {
+        if (!add(stage, action)) return false;
+      }
+    }
+  }
+  return true;
+}
+
+Outcome Execution::advance(Cluster& cluster, const Policy& policy, std::int64_t now) {
+  Action& action = tasks_.front().action;
+  const bool precedes_restart = std::ranges::any_of(tasks_, [&](const Task& later) {
+    const ObjectRef& object = later.action.object;
+    return later.action.is<op::Restart>() && object.title() == action.object.title() && object.namespace_ == action.object.namespace_;
+  });
+  Outcome out = perform(action, precedes_restart, cursor_, cluster, policy);
+  if (out.verdict == Verdict::wait) limit_wait(out, policy, now);
+  if (out.verdict == Verdict::write) seen_states_ = {};
+  if (out.verdict != Verdict::finished && (out.verdict != Verdict::write || out.repeats)) return out;
+  auto end = tasks_.begin() + 1;
+  while (cursor_.skips_stage && end != tasks_.end() && end->stage == tasks_.front().stage) ++end;
+  tasks_.erase(tasks_.begin(), end);
+  cursor_ = {};
+  if (tasks_.empty()) seen_states_ = {};
+  return out;
+}
+
+// A Job that copies ledgers can run for many hours, and it fails by itself if it makes no progress.
+void Execution::limit_wait(Outcome& outcome, const Policy& policy, std::int64_t now) {
+  const Action& action = tasks_.front().action;
+  if (const Value state = action.object.title() + outcome.detail; std::ranges::count(std::as_const(seen_states_), state) == 0) {
+    seen_states_.push_back(state);
+    progressed_at_ = now;
+  }
+  const auto* job = std::get_if<op::AwaitJob>(&action.operation);
+  if (outcome.is_working && job != nullptr && now - progressed_at_ < job->timeout_seconds) worked_at_ = now;
+  const bool is_overdue = outcome.is_working && worked_at_ != now;
+  outcome.idle_seconds = now - (is_overdue ? progressed_at_ : std::max(progressed_at_, worked_at_));
+  if (policy.stall_seconds > 0 && outcome.idle_seconds >= policy.stall_seconds) outcome.verdict = Verdict::stalled;
+}
+
+}  // namespace pvg::execution

@@ -1,0 +1,266 @@
+#include "execution/perform.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "compare/live_objects.h"
+#include "compare/object_shapes.h"
+#include "compare/server_defaults.h"
+#include "execution/conditions.h"
+#include "execution/writes.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "text/trim.h"
+
+namespace pvg::execution {
+
+namespace {
+
+enum class Replacement : std::uint8_t { ascending, descending, restart };
+
+Outcome writing(Write request, bool repeats = false) {
+  Outcome out{.verdict = Verdict::write, .repeats = repeats};
+  out.writes.push_back(std::move(request));
+  return out;
+}
+
+Write deletion(const Value& live, std::string_view propagation = "Background") {
+  return {Write::Verb::remove, live, Value::map({{"propagationPolicy", propagation}})};
+}
+
+bool is_unready(const Value& pod) { return !pod.is_null() && !is_being_deleted(pod) && !is_pod_ready(pod); }
+
+class ActionRun {
+ public:
+  ActionRun(Action& action, bool precedes_restart, Cursor& cursor, Cluster& cluster, const Policy& policy)
+      : action_(action), target_(action.object), cursor_(cursor), cluster_(cluster), policy_(policy), precedes_restart_(precedes_restart) {}
+
+  Outcome operator()(const op::Apply& one) {
+    std::vector<ObjectRef> names;
+    for (const Value& manifest : one.manifests.objects) {
+      names.push_back(reference_of(manifest));
+      if (target_.namespace_.empty()) target_.namespace_ = names.back().namespace_;
+    }
+    for (ObjectRef& name : names) name.namespace_ = target_.namespace_;
+    const std::vector<Value> existing = cluster_.get(names);
+    Outcome out{Verdict::write};
+    for (const Value& manifest : one.manifests.objects) {
+      Write request{Write::Verb::apply, {}, manifest, one.manifests.field_manager};
+      const ObjectRef name = reference_of(manifest);
+      for (const Value& live : existing) {
+        if (live.text_at("kind") == name.kind && metadata_text(live, "name") == name.name) request.live = live;
+      }
+      if (is_being_deleted(request.live)) return wait_for(name, "is still being deleted");
+      const bool sets_count = name.kind == "StatefulSet" && !at(manifest, {"spec", "replicas"}).is_null();
+      if (sets_count && desired_replicas(request.live) > desired_replicas(manifest)) return unexpected_count(request.live);
+      out.writes.push_back(std::move(request));
+    }
+    return guarded(std::move(out));
+  }
+
+  Outcome operator()(const op::Change& one) {
+    if (!read()) return missing_object(target_);
+    const Value& manifest = one.manifests.objects.front();
+    Write request{Write::Verb::update, object_, manifest, one.manifests.field_manager, difference_to(manifest)};
+    if (!request.difference.is_null()) return guarded(writing(std::move(request)));
+    return policy_.updates_unchanged ? writing(std::move(request)) : Outcome();
+  }
+
+  Outcome operator()(const op::Delete& one) {
+    if (!target_.name.empty()) return remove(target_.has_pods() ? "Foreground" : "Background", one);
+    if (one.labels.empty()) return {Verdict::outdated, "The deletion has neither a name nor labels"};
+    Outcome out;
+    for (const Value& live : cluster_.list(target_, one.labels)) {
+      if (!is_being_deleted(live)) return guarded(writing(deletion(live), true));
+      out = wait_for(reference_of(live), "still exists");
+    }
+    return out;
+  }
+
+  Outcome operator()(const op::Orphan& /*one*/) { return remove("Orphan", {}); }
+
+  Outcome operator()(const op::Scale& one) {
+    if (!read()) return missing_object(target_);
+    const std::int64_t current = desired_replicas(object_);
+    if (current == one.replicas) return {};
+    if (target_.kind == "StatefulSet" && current > one.replicas && !cluster_.find(target_.pod(current)).is_null()) {
+      return wait_for(target_.pod(current), "still exists");
+    }
+    const std::int64_t next = std::max(current - 1, one.replicas);
+    return guarded(writing(patch(Value::map({{"spec", Value::map({{"replicas", next}})}}), true), next != one.replicas));
+  }
+
+  // A teardown that runs again patches objects that it has already deleted.
+  Outcome operator()(const op::Patch& one) {
+    if (!read()) return target_.uid.empty() ? Outcome() : missing_object(target_);
+    if (one.scales_down_to && desired_replicas(object_) <= *one.scales_down_to) return {};
+    return guarded(writing(patch(one.patch, one.scales_down_to.has_value())));
+  }
+
+  Outcome operator()(const op::Label& one) { return (*this)(op::Patch{Value::map({{"metadata", Value::map({{"labels", one.labels}})}})}); }
+
+  Outcome operator()(const op::Exec& one) {
+    if (!read()) return wait_for(target_, "does not exist");
+    return writing(
+        {Write::Verb::exec, object_, Value::map({{"container", one.container}, {"command", Value::list({"bash", "-c", one.script})}})});
+  }
+
+  Outcome operator()(const op::ReplacePods& one) { return replace_pods(one.first == 0 ? Replacement::ascending : Replacement::descending); }
+
+  // A replacement can have the old revision again, so each pod is deleted at most once.
+  Outcome operator()(const op::DeleteBrokenPods& /*one*/) {
+    if (Outcome out = read_pods(); !is_met(out)) return out;
+    while (cursor_.next_ordinal < std::ssize(pods_)) {
+      const Value& pod = pods_[static_cast<std::size_t>(cursor_.next_ordinal++)];
+      if (is_unready(pod) && !has_latest_revision(pod, object_)) return writing(deletion(pod), true);
+    }
+    return {};
+  }
+
+  // A Deployment restarts through its controller, which starts a new pod before it stops an old one.
+  Outcome operator()(const op::Restart& /*one*/) {
+    if (target_.kind == "StatefulSet") return replace_pods(Replacement::restart);
+    if (!read()) return missing_object(target_);
+    const std::string_view state = annotation_text(object_, kRestartAnnotation);
+    if (state == kRestartStarted) return {};
+    Value change = state.empty() ? Value() : annotation_patch(kRestartAnnotation, kRestartStarted);
+    const std::string mark = "generation " + std::to_string(generation_of(object_));
+    change.set("spec", Value::map({{"template", annotation_patch("kubectl.kubernetes.io/restartedAt", mark)}}));
+    return writing(patch(std::move(change)));
+  }
+
+  Outcome operator()(const op::SkipIfGone& /*one*/) {
+    cursor_.skips_stage = !read() || is_being_deleted(object_);
+    return {};
+  }
+
+  Outcome operator()(const op::AwaitDeletion& /*one*/) { return guarded(read() ? wait_for(target_, "still exists") : Outcome()); }
+
+  Outcome operator()(const op::AwaitJob& /*one*/) { return read() ? guarded(check_job(object_)) : missing_object(target_); }
+
+  // A condition that refers to an earlier generation does not describe the latest change.
+  Outcome operator()(const op::AwaitReady& /*one*/) {
+    if (!read() && target_.kind != "Pod") return missing_object(target_);
+    const std::int64_t observed = integer_at(condition_of(object_, "Ready"), {"observedGeneration"});
+    return is_pod_ready(object_) && (observed == 0 || observed >= generation_of(object_)) ? Outcome() : wait_for(target_, "is not ready");
+  }
+
+  Outcome operator()(const op::AwaitRollout& /*one*/) { return read() ? check_rollout(object_) : missing_object(target_); }
+
+  Outcome operator()(const op::AwaitPods& one) {
+    return check_pods(target_.namespace_, {target_.name, one.replicas, one.strict}, cluster_, policy_);
+  }
+
+  Outcome operator()(const op::AwaitReplicas& one) { return await_count("replicas", "running", one.replicas); }
+
+  Outcome operator()(const op::AwaitUpdatedReplicas& one) { return await_count("updatedReplicas", "up-to-date", one.replicas); }
+
+  Outcome operator()(const op::Shell& /*one*/) { return {Verdict::rejected, "Only a script can perform this step: " + action_.what}; }
+
+ private:
+  bool read() {
+    object_ = cluster_.find(target_);
+    return !object_.is_null();
+  }
+
+  Outcome read_pods() {
+    Outcome out = read() ? check_observed(object_) : missing_object(target_);
+    if (is_met(out)) pods_ = cluster_.pods(target_, desired_replicas(object_));
+    return out;
+  }
+
+  Outcome guarded(Outcome intended) {
+    Outcome unmet = check_preconditions(action_, object_, cluster_, policy_);
+    return is_met(unmet) ? std::move(intended) : std::move(unmet);
+  }
+
+  Outcome await_count(std::string_view field, std::string_view adjective, std::int64_t count) {
+    return read() ? guarded(check_count(object_, field, adjective, count)) : missing_object(target_);
+  }
+
+  [[nodiscard]] Write patch(Value change, bool is_exclusive = false) const {
+    return {Write::Verb::patch, object_, with_preconditions(object_, std::move(change), is_exclusive)};
+  }
+
+  // The patch starts from the live object without the fields that the cluster has chosen, so it does not touch those.
+  [[nodiscard]] Value difference_to(const Value& manifest) const {
+    std::vector<ComparedObject> current = {named_object(target_)};
+    std::vector<ComparedObject> desired = current;
+    desired.front().tree = manifest;
+    Value& tree = current.front().tree = object_;
+    strip_server_fields(tree, manifest);
+    // The annotation stays if the restart is still to come. Otherwise, this change replaces all pods, which completes the restart.
+    if (Value* annotations = precedes_restart_ ? member_at(tree, "metadata.annotations") : nullptr) annotations->erase(kRestartAnnotation);
+    if (metadata_text(manifest, "namespace").empty()) tree.find("metadata")->erase("namespace");
+    if (filled_differences(current, desired).empty()) return {};
+    tree.find("metadata")->erase("finalizers");
+    return merge_patch(tree, with_finalizers(object_, manifest));
+  }
+
+  Outcome remove(std::string_view propagation, const op::Delete& options) {
+    if (!read()) return {};
+    target_.uid = metadata_text(object_, "uid");
+    if (is_being_deleted(object_) && !options.force) return options.waits ? guarded(wait_for(target_, "still exists")) : Outcome();
+    Write request = deletion(object_, propagation);
+    if (options.force) request.body.set("gracePeriodSeconds", std::int32_t{0});
+    return guarded(writing(std::move(request), options.waits));
+  }
+
+  // For a restart, an annotation lists the old pods, so that an interrupted restart does not restart a pod twice.
+  Outcome replace_pods(Replacement kind) {
+    if (Outcome out = read_pods(); !is_met(out)) return out;
+    const std::vector<std::string_view> recorded = split(annotation_text(object_, kRestartAnnotation), ' ');
+    if (std::string record = std::to_string(generation_of(object_)); kind == Replacement::restart && recorded.front() != record) {
+      for (const Value& pod : pods_) record.append(" ").append(metadata_text(pod, "uid"));
+      return writing(patch(annotation_patch(kRestartAnnotation, std::move(record))), true);
+    }
+    const auto is_old = [&](const Value& pod) {
+      if (pod.is_null() || is_being_deleted(pod)) return false;
+      return kind == Replacement::restart ? std::ranges::count(recorded, metadata_text(pod, "uid")) > 0
+                                          : !has_latest_revision(pod, object_);
+    };
+    const bool ascends = kind == Replacement::ascending;
+    if (!ascends) std::ranges::reverse(pods_);
+    const auto await = [&](auto pod) {
+      return wait_for(target_.pod(ascends ? pod - pods_.begin() : pods_.end() - pod - 1), "is not ready");
+    };
+
+    // An old pod that is down goes first, unless the new revision seems to be broken too. In ascending order, the pods get new PVCs, and
+    // the controller creates no pod before the lower ones have theirs.
+    const auto broken = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) && is_unready(pod); });
+    const bool doubts_revision = std::ranges::any_of(pods_, [&](const Value& pod) { return !is_old(pod) && is_unready(pod); });
+    if (broken != pods_.end() && (kind == Replacement::restart || (!ascends && !doubts_revision))) return writing(deletion(*broken), true);
+
+    const auto down = std::ranges::find_if_not(pods_, is_pod_ready);
+    const bool is_available = integer_at(object_, {"status", "availableReplicas"}) >= std::ssize(pods_);
+    if (down == pods_.end() && !is_available && integer_at(object_, {"spec", "minReadySeconds"}) > 0) {
+      return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
+    }
+    const auto next = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) || !is_pod_ready(pod); });
+    if (next == pods_.end()) return {};
+    if (!is_old(*next)) return await(next);
+    if (!is_pod_ready(*next)) return writing(deletion(*next), true);
+    // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
+    if (down == pods_.end() || (ascends && policy_.accepts_missing_pods)) return guarded(writing(deletion(*next), true));
+    Outcome out = await(down);
+    out.awaits_missing_pod = ascends;
+    return out;
+  }
+
+  const Action& action_;
+  ObjectRef& target_;
+  Cursor& cursor_;
+  Cluster& cluster_;
+  const Policy& policy_;
+  bool precedes_restart_;
+  Value object_;
+  std::vector<Value> pods_;
+};
+
+}  // namespace
+
+Outcome perform(Action& action, bool precedes_restart, Cursor& cursor, Cluster& cluster, const Policy& policy) {
+  return std::visit(ActionRun(action, precedes_restart, cursor, cluster, policy), action.operation);
+}
+
+}  // namespace pvg::execution

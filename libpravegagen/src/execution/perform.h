@@ -1,0 +1,19 @@
+// Decides the next writes of one action. shell/plan-functions.sh is the same logic for scripts.
+#pragma once
+
+#include <cstdint>
+
+#include "execution/cluster.h"
+
+namespace pvg::execution {
+
+struct Cursor {
+  std::int64_t next_ordinal = 0;  // DeleteBrokenPods has handled the pods below this ordinal.
+  bool skips_stage = false;       // SkipIfGone sets it.
+};
+
+// A deletion stores the UID in the action, to distinguish its object from a replacement with the same name. With `precedes_restart`, a
+// later action restarts the same workload.
+[[nodiscard]] Outcome perform(Action& action, bool precedes_restart, Cursor& cursor, Cluster& cluster, const Policy& policy);
+
+}  // namespace pvg::execution

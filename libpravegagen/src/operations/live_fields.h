@@ -1,0 +1,32 @@
+// Reads the fields of live objects that both the planner and the executor use.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <string_view>
+
+#include "program/metadata.h"
+
+namespace pvg {
+
+// Returns the integer at a path of keys, or 0.
+[[nodiscard]] inline std::int64_t integer_at(const Value& value, std::initializer_list<std::string_view> keys) {
+  const Value& number = at(value, keys);
+  return number.kind() == Kind::integer ? number.integer() : 0;
+}
+[[nodiscard]] inline std::int64_t desired_replicas(const Value& workload) { return integer_at(workload, {"spec", "replicas"}); }
+[[nodiscard]] inline std::int64_t generation_of(const Value& object) { return integer_at(object, {"metadata", "generation"}); }
+[[nodiscard]] inline std::string_view annotation_text(const Value& object, std::string_view key) {
+  return at(object, {"metadata", "annotations"}).text_at(key);
+}
+[[nodiscard]] inline bool is_being_deleted(const Value& object) { return !metadata_text(object, "deletionTimestamp").empty(); }
+[[nodiscard]] inline bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }
+[[nodiscard]] inline bool has_latest_revision(const Value& pod, const Value& set) {
+  return at(pod, {"metadata", "labels"}).text_at("controller-revision-hash") == at(set, "status").text_at("updateRevision");
+}
+// After a change of the pod template, the controller of such a StatefulSet stops the highest pod even if a lower one is down.
+[[nodiscard]] inline bool rolls_in_parallel(const Value& set) {
+  return at(set, "spec").text_at("podManagementPolicy") == "Parallel" && at(set, {"spec", "updateStrategy"}).text_at("type") != "OnDelete";
+}
+
+}  // namespace pvg

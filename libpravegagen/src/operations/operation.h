@@ -1,0 +1,159 @@
+// The operations of a plan and their preconditions. docs/plan.schema.json defines their meaning. The executor and every printer visit the
+// variant, so a new operation does not compile until each of them handles it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "value/value.h"
+
+namespace pvg {
+
+struct ObjectRef {
+  std::string api_version = {};
+  std::string kind = {};
+  std::string namespace_ = {};
+  std::string name = {};
+  std::string uid = {};  // It is empty unless the plan was created from live objects.
+
+  [[nodiscard]] std::string title() const { return kind + "/" + name; }
+  [[nodiscard]] bool has_pods() const { return kind == "StatefulSet" || kind == "Deployment" || kind == "Job"; }
+  // Returns a pod of this StatefulSet.
+  [[nodiscard]] ObjectRef pod(std::int64_t ordinal) const;
+  // Returns the REST path of the object. The namespace is ignored for cluster-scoped kinds.
+  [[nodiscard]] std::string api_path(std::string_view in_namespace) const;
+};
+
+[[nodiscard]] ObjectRef reference_of(const Value& object);
+// Returns the labels in the form "a=b,c=d".
+[[nodiscard]] std::string selector_text(const Value& labels);
+
+// This annotation of a workload records an unfinished restart. For a StatefulSet, it lists the generation and the UIDs of the old pods.
+inline constexpr std::string_view kRestartAnnotation = "pravegagen.io/restart";
+inline constexpr std::string_view kRestartAwaitsCertificate = "certificate";  // A Certificate has changed, and no pod has restarted yet.
+inline constexpr std::string_view kRestartRequested = "requested";            // The operator has accepted a request.
+inline constexpr std::string_view kRestartStarted = "started";                // The pod template of a Deployment has been changed.
+
+// This value of the option `accept` lets a rollout start while pods are down.
+inline constexpr std::string_view kAcceptMissingPods = "missing-pods";
+
+namespace op {
+
+struct Manifests {
+  Value::List objects = {};
+  std::string field_manager = {};
+  std::string helm_release_from = {};  // NAMESPACE/NAME of the ConfigMap with the Helm annotations. A live plan never sets it.
+};
+
+struct Apply {
+  Manifests manifests = {};
+};
+struct Change {
+  Manifests manifests = {};
+};
+struct Delete {
+  Value labels = {};  // They select the objects if the action names none.
+  bool waits = true;
+  bool force = false;
+};
+struct Orphan {};
+struct Scale {
+  std::int64_t replicas = 0;
+};
+struct Patch {
+  Value patch = {};
+  std::optional<std::int64_t> scales_down_to = {};  // The patch is skipped if the StatefulSet has at most this many replicas.
+};
+struct Label {
+  Value labels = {};
+};
+struct Exec {
+  std::string container = {};
+  std::string script = {};
+};
+struct ReplacePods {
+  std::int64_t replicas = 0;
+  std::int64_t first = 0;
+};
+struct DeleteBrokenPods {
+  std::int64_t replicas = 0;
+};
+struct Restart {};
+struct SkipIfGone {};
+struct AwaitDeletion {};
+struct AwaitJob {
+  std::int64_t timeout_seconds = 0;  // The limit for a Job whose pod is running.
+};
+struct AwaitReady {};
+struct AwaitRollout {};
+struct AwaitPods {
+  std::int64_t replicas = 0;
+  bool strict = false;
+};
+struct AwaitReplicas {
+  std::int64_t replicas = 0;
+};
+struct AwaitUpdatedReplicas {
+  std::int64_t replicas = 0;
+};
+// Only the script of `adopt` has this operation.
+struct Shell {
+  std::string command = {};
+  Manifests manifests = {};
+};
+
+}  // namespace op
+
+using Operation = std::variant<op::Apply, op::Change, op::Delete, op::Orphan, op::Scale, op::Patch, op::Label, op::Exec, op::ReplacePods,
+                               op::DeleteBrokenPods, op::Restart, op::SkipIfGone, op::AwaitDeletion, op::AwaitJob, op::AwaitReady,
+                               op::AwaitRollout, op::AwaitPods, op::AwaitReplicas, op::AwaitUpdatedReplicas, op::Shell>;
+
+// The condition of op::AwaitPods for one StatefulSet.
+struct ReadyPods {
+  std::string set = {};
+  std::int64_t replicas = 0;
+  bool strict = false;
+};
+
+struct RemovedPod {
+  std::string set = {};
+  std::int64_t ordinal = 0;
+};
+
+struct Upgrade {
+  ObjectRef workload = {};
+  std::string image = {};
+};
+
+// An executor reads these conditions directly before each write of the action. All names are in the namespace of the action.
+struct Preconditions {
+  std::vector<std::int64_t> replicas = {};  // The plan is outdated unless the StatefulSet has one of these replica counts.
+  std::vector<ReadyPods> ready_pods = {};   // The write waits for these pods.
+  // The plan is outdated if the StatefulSet includes this pod again. A write to a PVC also waits until the pod is deleted.
+  std::optional<RemovedPod> removed_pod = {};
+  std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
+  Value dry_run = {};                              // The API server must accept this manifest in a dry run.
+  std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.
+};
+
+struct Action {
+  std::string what = {};  // For example, "Update StatefulSet/bk-bookie".
+  Operation operation = {};
+  ObjectRef object = {};  // For op::Apply, only the namespace is set.
+  Preconditions preconditions = {};
+  bool is_irreversible = false;
+
+  template <typename T>
+  [[nodiscard]] bool is() const {
+    return std::holds_alternative<T>(operation);
+  }
+  // Returns null for an operation without manifests.
+  [[nodiscard]] op::Manifests* manifests();
+  [[nodiscard]] const op::Manifests* manifests() const;
+};
+
+}  // namespace pvg

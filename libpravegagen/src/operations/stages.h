@@ -1,0 +1,68 @@
+// A plan: stages of actions in execution order. plan/ creates it, printers/ prints it, and execution/ carries it out.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "operations/operation.h"
+#include "text/diagnostic.h"
+
+namespace pvg {
+
+// The effect of a stage on a running cluster, in increasing order of harm.
+enum class Risk : std::uint8_t {
+  none,          // No pod is affected.
+  rolling,       // Pods are replaced, but never more at once than the cluster tolerates.
+  disruptive,    // A component is temporarily unavailable, or its addresses change.
+  irreversible,  // Volumes are deleted, but their data is replicated elsewhere.
+  data_loss,     // Stored data is deleted or becomes unreachable.
+  forbidden,     // The API server rejects the change, or the result would not work.
+};
+[[nodiscard]] std::string_view risk_text(Risk risk);
+// The risk as it is shown to people next to a stage title: "rolling update". JSON output uses risk_text.
+[[nodiscard]] std::string_view risk_label(Risk risk);
+
+struct Stage {
+  std::string title;
+  std::string component;  // It is empty if the stage affects several components.
+  Risk risk = Risk::none;
+  std::vector<std::string> notes;
+  std::vector<Action> actions;
+  std::vector<Action> gates;     // They follow the actions and wait for their effect.
+  std::vector<Action> rollback;  // It is empty if the stage cannot be rolled back.
+};
+
+// The state of an object that a script verifies before its first stage, because a script can run long after it was generated.
+struct Expected {
+  ObjectRef object;
+  std::vector<std::string> states;  // Shell patterns for "UID REPLICAS". The empty pattern matches an absent object.
+  bool only_at_first = false;       // A resumed script skips the check.
+};
+
+// A change that prevents a plan.
+struct Blocker {
+  Risk risk = Risk::forbidden;
+  Code code = Code::immutable_field;
+  std::string object;  // The affected object or custom resource, as Kind/name.
+  std::string path;    // The affected field, if there is one.
+  std::string message;
+  std::string hint;
+  std::optional<Location> location = {};
+
+  // Returns the value for --accept, such as "PVG1907=PravegaCluster/pravega".
+  [[nodiscard]] std::string name() const;
+};
+
+struct Stages {
+  std::vector<Blocker> blockers;
+  std::vector<Stage> stages;
+  std::vector<std::string> notes;
+  std::vector<Expected> expected;
+  std::string clusters;  // The comma-separated names of the clusters whose data the plan deletes.
+  bool accepts_missing_pods = false;
+};
+
+}  // namespace pvg

@@ -1,0 +1,76 @@
+#include "plan/ensemble_size.h"
+
+#include <algorithm>
+#include <string>
+
+#include "model/scripts.h"
+#include "model/zookeeper_ports.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/server_jobs.h"
+#include "plan/server_settings.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+const ComparedObject* size_job_of(const ComparedObject& ensemble, const RolloutState& state) {
+  for (const ComparedObject* object : state.made_of.at(ensemble.node->origin)) {
+    if (object->node->role == Role::size_job) return object;
+  }
+  return nullptr;
+}
+
+bool stores_other_size(const ComparedObject& job, const ComparedObject& ensemble) {
+  const auto size = static_cast<std::int32_t>(desired_replicas(ensemble.tree));
+  return job.kind == "Job" && job.namespace_ == ensemble.namespace_ && job.name.starts_with(ensemble.name + "-size-") &&
+         !job.name.starts_with(names::zookeeper_size_job(ensemble.name, size, ""));
+}
+
+}  // namespace
+
+bool doubts_stored_size(const ComparedObject& ensemble, const RolloutState& state) {
+  const ComparedObject* live = state.live.find(ensemble);
+  if (live == nullptr) return false;
+  if (!annotation_text(live->tree, kResizingAnnotation).empty()) return true;
+  const ComparedObject* own = size_job_of(ensemble, state);
+  if (own != nullptr) own = state.live.find(*own);
+  return std::ranges::any_of(state.gone, [&](const ComparedObject* object) {
+    const ComparedObject* other = stores_other_size(*object, ensemble) ? state.live.find(*object) : nullptr;
+    return other != nullptr && (own == nullptr || !is_created_before(*other, *own));
+  });
+}
+
+void store_size(const ComparedObject& ensemble, const RolloutState& state, std::vector<Action>& actions) {
+  if (const ComparedObject* job = size_job_of(ensemble, state)) {
+    steps::run_job(*job, "stores the ensemble size in ZooKeeper", std::chrono::minutes(30), actions);
+    return;
+  }
+  const auto size = static_cast<std::int32_t>(desired_replicas(ensemble.tree));
+  const Value* container = server_container(ensemble);
+  const std::int32_t port = container == nullptr ? 0 : zookeeper_ports(at(*container, "ports")).client;
+  // The script waits for a quorum, so it needs a time limit.
+  const std::string script = "trap 'if ((SECONDS > 1800)); then echo \"The ensemble has no quorum after 30 minutes\"; exit 1; fi' DEBUG\n" +
+                             scripts::zookeeper_size(ensemble.name, "localhost", "localhost", port, size);
+  actions.push_back({concat({"Store the new ensemble size (", std::to_string(size), ") of ", title_of(ensemble), " in ZooKeeper"}),
+                     op::Exec{std::string(names::kZookeeperContainer), script}, reference_of(ensemble).pod(0)});
+}
+
+// continue_from() reuses a Job only if its creation directly follows its deletion. That is the case once the annotation has this size
+// and the other Jobs are deleted.
+Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions) {
+  const std::string title = title_of(ensemble);
+  std::vector<Action> first = {steps::annotate("Record that " + title + " is being resized", ensemble, kResizingAnnotation,
+                                               std::to_string(desired_replicas(ensemble.tree)))};
+  std::erase_if(state.gone, [&](const ComparedObject* object) {
+    const bool is_other = stores_other_size(*object, ensemble);
+    if (is_other) first.push_back(steps::remove(*object));
+    return is_other;
+  });
+  store_size(ensemble, state, actions);
+  actions.insert(actions.end() - (actions.back().is<op::Exec>() ? 1 : 2), first.begin(), first.end());
+  return steps::annotate("Record that " + title + " has its new size", ensemble, kResizingAnnotation, {});
+}
+
+}  // namespace pvg

@@ -1,0 +1,270 @@
+#include "printers/bash.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "compare/object_shapes.h"
+#include "model/scripts.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::bash {
+
+namespace {
+
+constexpr std::string_view kFunctions =
+#include "shell/plan-functions.sh.inc"
+    ;
+
+using Words = std::initializer_list<std::string_view>;
+
+std::string quoted_words(Words words) {
+  std::string out;
+  for (const std::string_view word : words) out += " " + scripts::quoted(word);
+  return out;
+}
+
+std::string_view boolean_word(bool value) { return value ? "true" : "false"; }
+
+class ActionText {
+ public:
+  ActionText(const Action& action, std::string& called)
+      : action_(action), object_(action.object), name_(name_of(object_)), called_(called) {
+    std::visit([this](const auto& operation) { this->print(operation); }, action.operation);
+    if (const std::optional<Upgrade>& upgrade = action.preconditions.unfinished_upgrade) {
+      command_.insert(0, concat({"ns=", scripts::quoted(upgrade->workload.namespace_), " ",
+                                 call("reject_downgrade", {name_of(upgrade->workload), upgrade->image}), "\n"}));
+    }
+  }
+
+  [[nodiscard]] const std::string& command() const { return command_; }
+  [[nodiscard]] const std::string& summary() const { return summary_; }
+
+ private:
+  std::string call(std::string_view function, Words words = {}) {
+    if (const std::string name = concat({" ", function, " "}); called_.find(name) == std::string::npos) called_ += name;
+    return concat({function, quoted_words(words)});
+  }
+  void run(std::string_view text) { command_ += concat({"ns=", scripts::quoted(object_.namespace_), " ", text}); }
+  void poll(std::string_view step, Words words) { run(concat({call("poll"), " ", call(step, words)})); }
+  void show(Words words) { summary_ = kubectl(object_.namespace_, words); }
+
+  // The checks have the same order as in the executor.
+  void define_preconditions(std::vector<std::string> checks = {}) {
+    const Preconditions& required = action_.preconditions;
+    if (!required.dry_run.is_null()) checks.push_back(call("dry_run", {json_without_variables(required.dry_run)}));
+    if (!required.replicas.empty()) checks.push_back(call("has_replicas", {name_}));
+    for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
+    for (const ReadyPods& pods : required.ready_pods) {
+      checks.push_back(call("pods_ready", {pods.set, std::to_string(pods.replicas), boolean_word(pods.strict)}));
+    }
+    if (!required.unready_pod.empty()) checks.push_back(call("is_still_unready", {"pod/" + required.unready_pod}));
+    if (const std::optional<RemovedPod>& pod = required.removed_pod) {
+      const std::string ordinal = std::to_string(pod->ordinal);
+      checks.push_back(call("has_at_most", {"statefulset/" + pod->set, ordinal}));
+      if (object_.kind == "PersistentVolumeClaim") checks.push_back(call("is_absent", {concat({"pod/", pod->set, "-", ordinal})}));
+    }
+    command_ = concat({"preconditions() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});
+  }
+  void guarded(std::string_view step, Words words) {
+    define_preconditions();
+    poll(step, words);
+  }
+
+  void with_manifests(const op::Manifests& manifests, std::string_view step) {
+    const std::string manager = manifests.field_manager.empty() ? "kubectl" : manifests.field_manager;
+    run(concat({call("with_manifests", {manager, manifests.helm_release_from}), " ", step}));
+  }
+
+  void print(const op::Apply& one) {
+    std::vector<std::string> checks;
+    std::string step = call("apply_objects");
+    for (const Value& manifest : one.manifests.objects) {
+      const std::string name = name_of(reference_of(manifest));
+      const Value& replicas = at(manifest, {"spec", "replicas"});
+      step += quoted_words({name});
+      if (manifest.text_at("kind") == "StatefulSet" && !replicas.is_null())
+        checks.push_back(call("has_at_most", {name, compact_json(replicas)}));
+    }
+    define_preconditions(std::move(checks));
+    with_manifests(one.manifests, step);
+  }
+
+  void print(const op::Change& one) {
+    const Value& spec = at(one.manifests.objects.front(), "spec");
+    define_preconditions();
+    if (object_.has_pods() && object_.kind != "Job" && at(spec, "replicas").is_null()) {
+      const std::string head = concat({R"({"apiVersion":")", object_.api_version, R"(","kind":")", object_.kind, R"(","metadata":{"name":)",
+                                       compact_json(object_.name), R"(},"spec":)"});
+      with_manifests(one.manifests, call("update_keeping_replicas", {name_, head}));
+      return;
+    }
+    const bool keeps_class = spec.text_at("type") == "LoadBalancer" && spec.find("loadBalancerClass") == nullptr;
+    with_manifests(one.manifests, call("update_object", {name_, boolean_word(keeps_class)}));
+  }
+
+  // A resumed script must also delete the Jobs and other objects that its previous run created, so it ignores their planned UID.
+  void delete_object(std::string_view policy, bool waits) {
+    const bool has_data = object_.kind == "PersistentVolumeClaim" || object_.kind == "StatefulSet";
+    guarded("delete_object", {name_, object_.api_path("@"), has_data ? object_.uid : "", policy, boolean_word(waits)});
+    show({"delete", name_});
+    if (policy != "Background") summary_ += " --cascade=" + lower_case(policy);
+    summary_ += waits ? " --ignore-not-found" : " --ignore-not-found --wait=false";
+  }
+
+  void print(const op::Delete& one) {
+    if (object_.name.empty()) {
+      define_preconditions();
+      run(call("delete_selected", {lower_case(object_.kind), object_.api_path("@"), selector_text(one.labels)}));
+      show({"delete", lower_case(object_.kind), "-l", selector_text(one.labels)});
+      return;
+    }
+    delete_object(object_.has_pods() ? "Foreground" : "Background", one.waits);
+    if (!one.force) return;
+    command_ += " 0";
+    summary_ += " --force --grace-period=0";
+  }
+
+  void print(const op::Orphan& /*one*/) { delete_object("Orphan", true); }
+
+  void print(const op::Scale& one) {
+    guarded("scale_to", {name_, std::to_string(one.replicas)});
+    show({"scale", name_, "--replicas=" + std::to_string(one.replicas)});
+  }
+
+  void print(const op::Patch& one) {
+    Value patch = one.patch;
+    if (one.scales_down_to) patch.find("metadata")->set("resourceVersion", "@");
+    guarded("patch_object", {name_, compact_json(patch)});
+    if (one.scales_down_to) command_ += " " + std::to_string(*one.scales_down_to);
+    show({"patch", name_, "--type=merge", "-p", compact_json(one.patch)});
+  }
+
+  void print(const op::Label& one) { print(op::Patch{Value::map({{"metadata", Value::map({{"labels", one.labels}})}})}); }
+
+  void print(const op::Exec& one) {
+    show({"exec", name_, "-c", one.container, "--", "bash", "-c", one.script});
+    command_ = summary_;
+  }
+
+  void print(const op::ReplacePods& one) {
+    guarded("replace_pods", {object_.name, one.first == 0 ? "ascending" : "descending"});
+    show({"get", "pods"});
+  }
+
+  void print(const op::DeleteBrokenPods& /*one*/) {
+    poll("delete_broken_pods", {object_.name});
+    show({"get", "pods"});
+  }
+
+  void print(const op::Restart& /*one*/) {
+    if (object_.kind == "StatefulSet") {
+      guarded("replace_pods", {object_.name, "restart"});
+      show({"get", "pods"});
+    } else {
+      poll("restart_deployment", {name_});
+      show({"rollout", "restart", name_});
+    }
+  }
+
+  // A stage is either a function of a script or a script of its own.
+  void print(const op::SkipIfGone& /*one*/) {
+    run(call("read_fields", {"{.metadata.name}{.metadata.deletionTimestamp}", name_}));
+    command_ += "\n[ \"$fields\" = " + scripts::quoted(object_.name) + " ] || return 0 2>/dev/null || exit 0";
+    show({"get", name_});
+  }
+
+  void print(const op::AwaitDeletion& /*one*/) {
+    guarded("was_deleted", {name_});
+    show({"wait", "--for=delete", name_, "--timeout=30m"});
+  }
+
+  void print(const op::AwaitJob& one) {
+    const std::int64_t minutes = one.timeout_seconds / 60;
+    guarded("job_complete", {name_, std::to_string(one.timeout_seconds)});
+    show({"wait", "--for=condition=complete", name_,
+          "--timeout=" + (minutes % 60 == 0 ? std::to_string(minutes / 60) + "h" : std::to_string(minutes) + "m")});
+  }
+
+  void print(const op::AwaitReady& /*one*/) {
+    poll("is_ready", {name_});
+    show({"wait", "--for=condition=Ready", name_, "--timeout=30m"});
+  }
+
+  void print(const op::AwaitRollout& /*one*/) {
+    poll("rolled_out", {name_});
+    show({"rollout", "status", name_});
+  }
+
+  void print(const op::AwaitPods& one) {
+    poll("pods_ready", {object_.name, std::to_string(one.replicas), boolean_word(one.strict)});
+    show({"get", name_});
+  }
+
+  void await_count(std::string_view variable, std::string_view field, std::int64_t count) {
+    guarded("has_pods", {name_, variable, std::to_string(count)});
+    show({"wait", concat({"--for=jsonpath={.status.", field, "}=", std::to_string(count)}), name_, "--timeout=30m"});
+  }
+  void print(const op::AwaitReplicas& one) { await_count("running", "replicas", one.replicas); }
+  void print(const op::AwaitUpdatedReplicas& one) { await_count("updated", "updatedReplicas", one.replicas); }
+
+  void print(const op::Shell& one) { command_ = one.command; }
+
+  const Action& action_;
+  const ObjectRef& object_;
+  std::string name_;
+  std::string& called_;
+  std::string command_;
+  std::string summary_;
+};
+
+}  // namespace
+
+// Other API groups can have a kind of the same name as a custom resource.
+std::string name_of(const ObjectRef& object) {
+  const std::string_view group = api_group(object.api_version);
+  const bool is_built_in = group.find('.') == std::string_view::npos || group.ends_with(".k8s.io");
+  return concat({lower_case(object.kind), is_built_in ? "" : ".", is_built_in ? "" : group, "/", object.name});
+}
+
+std::string kubectl(std::string_view namespace_, Words words) {
+  return concat({"kubectl", namespace_.empty() ? "" : quoted_words({"-n", namespace_}), quoted_words(words)});
+}
+
+std::string json_without_variables(const Value& value) {
+  std::string out = compact_json(value);
+  for (std::size_t at = out.find("{{"); at != std::string::npos; at = out.find("{{", at)) out.replace(at + 1, 1, "\\u007b");
+  return out;
+}
+
+std::string Printer::command(const Action& action) { return ActionText(action, called_).command(); }
+
+std::string Printer::command(const Expected& expected) {
+  if (called_.find("expect_state") == std::string::npos) called_ += "expect_state ";
+  std::string out = concat({expected.only_at_first ? "[ -n \"${from-}\" ] || " : "", "ns=", scripts::quoted(expected.object.namespace_),
+                            " expect_state", quoted_words({name_of(expected.object), expected.object.title()})});
+  for (const std::string& state : expected.states) out += quoted_words({state});
+  return out;
+}
+
+// A function calls only earlier ones, so one pass from the end finds all that are needed.
+std::string Printer::functions() const {
+  std::string out;
+  const std::vector<std::string_view> lines = split(kFunctions, '\n');
+  const char* end = kFunctions.data() + kFunctions.size();
+  for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
+    if (line->empty() || line->front() < 'a' || line->front() > 'z') continue;
+    const std::string name = concat({line->substr(0, line->find('(')), " "});
+    const std::string_view text(line->data(), static_cast<std::size_t>(end - line->data()));
+    end = line->data();
+    if (called_.find(name) != std::string::npos || out.find(name) != std::string::npos) out.insert(0, concat({trim(text), "\n"}));
+  }
+  return out;
+}
+
+std::string summary(const Action& action) {
+  std::string unused;
+  return ActionText(action, unused).summary();
+}
+
+}  // namespace pvg::bash

@@ -1,0 +1,35 @@
+// Prints actions as bash commands that need only kubectl. Most of them call functions of shell/plan-functions.sh.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "operations/stages.h"
+
+namespace pvg::bash {
+
+// Returns the name for kubectl, such as "statefulset/bk-bookie".
+[[nodiscard]] std::string name_of(const ObjectRef& object);
+// Returns a kubectl command with these words, each of them quoted if necessary.
+[[nodiscard]] std::string kubectl(std::string_view namespace_, std::initializer_list<std::string_view> words);
+// Returns JSON without "{{", which Argo Workflows would treat as one of its variables.
+[[nodiscard]] std::string json_without_variables(const Value& value);
+
+// Collects the functions that the printed commands call.
+class Printer {
+ public:
+  // The command reads the manifests of the action from standard input.
+  [[nodiscard]] std::string command(const Action& action);
+  [[nodiscard]] std::string command(const Expected& expected);
+  // Returns the definitions that the commands printed so far need.
+  [[nodiscard]] std::string functions() const;
+
+ private:
+  std::string called_;
+};
+
+// Returns the plain kubectl command that shows a reader what the action does. It is empty for an action with manifests.
+[[nodiscard]] std::string summary(const Action& action);
+
+}  // namespace pvg::bash

@@ -1,0 +1,94 @@
+#include "printers/stage_text.h"
+
+#include <utility>
+#include <vector>
+
+#include "operations/action_json.h"
+#include "printers/bash.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+void append_actions(std::string& out, std::string_view head, const std::vector<Action>& actions) {
+  for (const Action& action : actions) {
+    out.append("  ").append(head).append(action.what).append("\n");
+    const std::string summary = bash::summary(action);
+    if (summary.empty()) continue;
+    for (const std::string_view line : split(summary, '\n')) out.append("      ").append(line).append("\n");
+  }
+}
+
+// Each command includes the functions that it calls, so that a program can run it alone.
+Value value_of(const std::vector<Action>& actions, const Stages& stages) {
+  Value::List out;
+  for (const Action& action : actions) {
+    bash::Printer printer;
+    const std::string command = printer.command(action);
+    Value one = action_value(action);
+    one.set("command", concat({"{\n", stages.accepts_missing_pods ? "MISSING_PODS=accepted\n" : "", printer.functions(), command, "\n}"}));
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+Value value_of(const std::vector<std::string>& texts) {
+  Value::List out;
+  for (const std::string& text : texts) out.push_back(Value(text));
+  return out;
+}
+
+}  // namespace
+
+std::string stages_text(const Stages& stages) {
+  std::string out;
+  if (!stages.blockers.empty()) out += "Cannot create a plan until these problems are resolved:\n";
+  for (const Blocker& blocker : stages.blockers) {
+    out.append("  ").append(risk_text(blocker.risk)).append("  ").append(blocker.object.empty() ? "" : blocker.object + ": ");
+    out.append(blocker.path).append(blocker.path.empty() ? "" : ": ").append(blocker.message);
+    out.append(" [").append(code_text(blocker.code)).append("]\n      Hint: ").append(blocker.hint).append("\n");
+    if (blocker.risk == Risk::data_loss) {
+      out.append("      If you have already migrated the data, or accept losing it, pass --accept ").append(blocker.name()).append("\n");
+    }
+  }
+  if (stages.blockers.empty() && stages.stages.empty()) out += "No changes are needed.\n";
+  for (std::size_t i = 0; i < stages.stages.size(); ++i) {
+    const Stage& stage = stages.stages[i];
+    if (!out.empty()) out += "\n";
+    out += std::to_string(i + 1) + ". " + stage.title + " [" + std::string(risk_label(stage.risk)) + "]\n";
+    for (const std::string& note : stage.notes) out += "  Note: " + note + "\n";
+    append_actions(out, "", stage.actions);
+    append_actions(out, "", stage.gates);
+    append_actions(out, "Rollback: ", stage.rollback);
+  }
+  for (const std::string& note : stages.notes) out += "\nNote: " + note + "\n";
+  return out;
+}
+
+Value stages_value(const Stages& stages) {
+  Value::List blockers;
+  for (const Blocker& blocker : stages.blockers) {
+    blockers.push_back(Value::map({{"risk", risk_text(blocker.risk)},
+                                   {"code", code_text(blocker.code)},
+                                   {"object", blocker.object},
+                                   {"path", blocker.path},
+                                   {"message", blocker.message},
+                                   {"hint", blocker.hint}}));
+  }
+  Value::List list;
+  for (std::size_t i = 0; i < stages.stages.size(); ++i) {
+    const Stage& stage = stages.stages[i];
+    list.push_back(Value::map({{"number", static_cast<std::int64_t>(i + 1)},
+                               {"title", stage.title},
+                               {"component", stage.component},
+                               {"risk", risk_text(stage.risk)},
+                               {"notes", value_of(stage.notes)},
+                               {"actions", value_of(stage.actions, stages)},
+                               {"gates", value_of(stage.gates, stages)},
+                               {"rollback", value_of(stage.rollback, stages)}}));
+  }
+  return Value::map({{"blockers", Value(std::move(blockers))}, {"stages", Value(std::move(list))}, {"notes", value_of(stages.notes)}});
+}
+
+}  // namespace pvg

@@ -1,0 +1,79 @@
+// The deletion of custom resources, with or without their data.
+#include <algorithm>
+#include <utility>
+
+#include "commands/plan.h"
+#include "operations/live_fields.h"
+#include "program/metadata.h"
+#include "reconcile/group_pass.h"
+#include "reconcile/ownership.h"
+#include "text/trim.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+// Returns nothing when the teardown is complete.
+std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string>& titles) {
+  collect_inputs(pass);
+  CompileOptions options;
+  options.runs = true;
+  Run run = read(pass.sources, options, pass.diagnostics);
+  if (!compile_despite_rules(pass.sources, options, run, pass.diagnostics)) return invalid_step(pass);
+  const std::vector<ComparedObject> rendered = compared_objects(run.graph);
+  Snapshot snapshot;
+  pass.space.answers.read_for(rendered, snapshot);
+  if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+  pass.live = std::move(snapshot.objects);
+  execution::Execution plan(at(pass.progress, "execution"));
+  const std::string target = "delete " + join(titles, ",");
+  if (pass.progress.text_at("target") != target || plan.tasks().empty()) {
+    TeardownInput input{rendered, cluster_metadata(run, rendered), true};
+    const auto is_kept = [&](const ComparedObject& object) {
+      return std::ranges::count(titles, resource_title(object.node->origin->root)) == 0;
+    };
+    std::erase_if(input.objects, is_kept);
+    keep_owned(input.objects, pass.live);
+    // The teardown applies a ServiceAccount again. Without its owner, a repeated teardown would treat it as the account of a user.
+    static_cast<void>(set_owners(input.objects, pass.live));
+    std::erase_if(input.metadata, [&](const ClusterMetadata& one) {
+      return std::ranges::none_of(input.objects, [&](const ComparedObject& object) {
+        return resource_title(object.node->origin->root) == "PravegaCluster/" + one.cluster;
+      });
+    });
+    for (const ClusterMetadata& metadata : input.metadata) {
+      if (metadata.ensemble == nullptr || !is_kept(*metadata.ensemble)) continue;
+      const ComparedObject* ensemble = ObjectIndex(pass.live).find(*metadata.ensemble);
+      if (ensemble != nullptr && !is_being_deleted(ensemble->tree)) continue;
+      return blocked_step(
+          "DeletionBlocked",
+          concat({"ZooKeeper has stopped, for example because of a foreground deletion, so the metadata of PravegaCluster/",
+                  metadata.cluster,
+                  " cannot be deleted. Set pravegagen.io/delete-data on the ZookeeperCluster to delete all of its data, or remove that "
+                  "annotation to keep all data"}));
+    }
+    plan.start(teardown(input));
+  }
+  execution::Outcome last;
+  std::optional<NextStep> out = continue_plan(plan, observation_of(pass), last);
+  if (last.verdict == execution::Verdict::outdated)
+    return NextStep{.state = State::wait, .reason = "Deleting", .message = "The teardown starts again"};
+  if (!out) return out;
+  if (out->state != State::blocked) out->reason = "Deleting";
+  out->progress = Value::map({{"target", target}, {"execution", plan.saved()}});
+  return out;
+}
+
+}  // namespace
+
+NextStep delete_members(GroupPass& pass) {
+  if (std::string obstacle = deletion_obstacle(pass.group); !obstacle.empty()) return blocked_step("DeletionBlocked", std::move(obstacle));
+  std::vector<std::string> titles;
+  for (std::size_t i = 0; i < pass.group.size(); ++i) {
+    if (is_being_deleted(pass.group[i].resource) && deletes_data(pass.group, i)) titles.push_back(resource_title(pass.group[i].resource));
+  }
+  std::optional<NextStep> out = titles.empty() ? std::nullopt : tear_down(pass, titles);
+  return out ? std::move(*out) : NextStep{.state = State::write, .writes = finalizer_writes(pass.group, true)};
+}
+
+}  // namespace pvg::reconcile

@@ -1,0 +1,68 @@
+#include "reconcile/group_pass.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/checksum.h"
+#include "program/kinds.h"
+#include "program/metadata.h"
+#include "program/settings.h"
+#include "reconcile/ownership.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+std::string choose_mode(const GroupPass& pass) {
+  if (const std::vector<std::string> modes = annotation_values(pass.group, "mode"); !modes.empty()) return modes.front();
+  if (const std::string_view mode = pass.space.config.text_at("mode"); !mode.empty()) return std::string(mode);
+  for (const std::string_view mode : {"operator", "hardened"}) {
+    if (std::ranges::any_of(pass.group, [&](const GroupMember& member) { return recorded(member.resource, "mode") == Value(mode); }))
+      return std::string(mode);
+  }
+  return comes_from_upstream(pass.group, pass.space.objects) ? "operator" : "hardened";
+}
+
+}  // namespace
+
+void collect_inputs(GroupPass& pass) {
+  pass.mode = choose_mode(pass);
+  Value config = pass.space.config;
+  config.set("mode", pass.mode);
+  std::string specs = compact_json(config);
+  const auto add = [&](const Value& document) { pass.sources.push_back({resource_title(document), compact_json(document)}); };
+  for (const GroupMember& member : pass.group) {
+    const Value document = input_document(member.resource);
+    const Value& spec = at(document, "spec");
+    add(document);
+    specs += concat({metadata_text(document, "uid"), compact_json(spec)});
+    for (const ComparedObject& map : pass.space.objects) {
+      const bool is_named =
+          map.name == trim(spec.text_at("envVars")) || map.name == trim(at(spec, "pravega").text_at("segmentStoreEnvVars"));
+      if (map.kind != "ConfigMap" || !is_named || std::ranges::count(pass.sources, resource_title(map.tree), &Source::name) > 0) continue;
+      add(Value::map({{"apiVersion", "v1"},
+                      {"kind", "ConfigMap"},
+                      {"metadata", Value::map({{"name", map.name}, {"namespace", map.namespace_}})},
+                      {"data", at(map.tree, "data")}}));
+      specs += pass.sources.back().text;
+    }
+  }
+  pass.sources.push_back(
+      {"RenderConfig", compact_json(Value::map({{"apiVersion", kRenderConfigVersion}, {"kind", kRenderConfigKind}, {"spec", config}}))});
+  pass.input_digest = checksum(specs);
+}
+
+std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one) {
+  return concat({one.location ? pass.sources[one.location->source].name + ": " : "", one.path.text(), one.path.empty() ? "" : ": ",
+                 one.message, " [", code_text(one.code), "]", one.hint.empty() ? "" : ". Hint: ", one.hint});
+}
+
+NextStep invalid_step(const GroupPass& pass) {
+  const auto first = std::ranges::find(pass.diagnostics.all(), Severity::error, &Diagnostic::severity);
+  const std::size_t others = pass.diagnostics.error_count() - 1;
+  return blocked_step("InvalidSpec", diagnostic_text(pass, *first) + (others == 0 ? "" : ". Other errors: " + std::to_string(others)));
+}
+
+}  // namespace pvg::reconcile

@@ -1,0 +1,51 @@
+// One pass of the operator over a group: the state that its update or deletion shares with the status report.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "reconcile/continuation.h"
+#include "reconcile/group_step.h"
+#include "text/diagnostic.h"
+
+namespace pvg::reconcile {
+
+struct GroupPass {
+  const ResourceGroup& group;
+  const NamespaceState& space;
+  Value progress;
+  std::vector<ComparedObject> live;
+
+  // collect_inputs() sets the next three members.
+  std::string mode = {};
+  std::vector<Source> sources = {};
+  std::string input_digest = {};
+
+  Diagnostics diagnostics = {};
+  Value::List records = {};  // The new status.pravegagen of each member. The list is empty if they do not change.
+};
+
+// The operator has no fixed time limit: each resource has its own, and reports it in the condition Stalled.
+[[nodiscard]] inline Observation observation_of(const GroupPass& pass) {
+  return {pass.live, pass.space.answers, seconds_of(pass.space.now).value_or(0), {.stall_seconds = 0}};
+}
+
+// The inputs are the resources, the ConfigMaps that they name, and the RenderConfig.
+void collect_inputs(GroupPass& pass);
+
+[[nodiscard]] std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one);
+
+[[nodiscard]] inline NextStep blocked_step(std::string reason, std::string message) {
+  return {.state = State::blocked, .reason = std::move(reason), .message = std::move(message)};
+}
+
+// Returns the step that reports the first error of the diagnostics.
+[[nodiscard]] NextStep invalid_step(const GroupPass& pass);
+
+[[nodiscard]] NextStep update_group(GroupPass& pass);
+
+// Deletes the data of the members that are being deleted, if they request it, and then removes their finalizers.
+[[nodiscard]] NextStep delete_members(GroupPass& pass);
+
+}  // namespace pvg::reconcile

@@ -1,0 +1,123 @@
+#include "reconcile/group_step.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "execution/writes.h"
+#include "operations/live_fields.h"
+#include "program/metadata.h"
+#include "reconcile/group_pass.h"
+#include "reconcile/ownership.h"
+#include "reconcile/resource_status.h"
+#include "text/trim.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message) {
+  return Value::map({{"object", reference_to(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
+}
+
+// An upstream operator that starts again drops our status fields, or restores its finalizer.
+std::optional<NextStep> yield_to_upstream(const GroupPass& pass) {
+  for (const GroupMember& member : pass.group) {
+    if (!at(member.resource, {"status", "observedGeneration"}).is_null() && !has_upstream_finalizer(member.resource)) continue;
+    Snapshot deployments;
+    pass.space.answers.read({"apps/v1", "Deployment", {}, {}, Tolerate::not_found_or_forbidden}, deployments);
+    if (!deployments.is_complete()) return incomplete_step(std::move(deployments));
+    std::ranges::copy_if(pass.space.objects, std::back_inserter(deployments.objects),
+                         [](const auto& one) { return one.kind == "Deployment"; });
+    const std::string name = upstream_operator(member.resource, deployments.objects);
+    if (name.empty()) continue;
+    NextStep out = blocked_step("UpstreamOperatorRunning",
+                                concat({"The upstream operator in Deployment ", name, " manages ", resource_title(member.resource),
+                                        ", so pravegagen changes nothing. To hand the cluster over, scale that Deployment to 0"}));
+    out.events.push_back(event_about(member.resource, "Warning", out.reason, out.message));
+    return out;
+  }
+  return std::nullopt;
+}
+
+void pause(const GroupPass& pass, NextStep& step) {
+  if (step.state != State::blocked) step.reason = "Paused";
+  step.state = State::blocked;
+  step.message += concat({step.message.empty() ? "" : ". ", "The annotation pravegagen.io/paused stops all changes"});
+  step.progress = pass.progress;
+}
+
+void add_events(const GroupPass& pass, const Value& resource, const Value& status, NextStep& step) {
+  const Value updated = Value::map({{"status", status}});
+  const Value& stalled = condition_of(updated, "Stalled");
+  step.is_stalled = step.is_stalled || is_condition_true(updated, "Stalled");
+  if (is_condition_true(updated, "Stalled") && stalled.text_at("reason") != condition_of(resource, "Stalled").text_at("reason")) {
+    step.events.push_back(event_about(resource, "Warning", stalled.text_at("reason"), stalled.text_at("message")));
+  }
+  if (is_condition_true(updated, "Ready") && !is_condition_true(resource, "Ready")) {
+    step.events.push_back(event_about(resource, "Normal", "Ready", "The cluster matches the spec, and all pods are ready"));
+  }
+  if (at(resource, {"status", "observedGeneration"}) == at(status, "observedGeneration") || step.reason == "OutdatedCRD") return;
+  for (const Diagnostic& one : pass.diagnostics.all()) {
+    // The owners that this warning describes are removed from the PVCs.
+    if (!one.location || one.code == Code::live_object || pass.sources[one.location->source].name != resource_title(resource)) continue;
+    step.events.push_back(event_about(resource, "Warning", code_text(one.code), diagnostic_text(pass, one)));
+  }
+}
+
+// The status comes before the other writes. If a resource has changed since it was read, its patch fails, and the step ends there.
+void report(const GroupPass& pass, NextStep& step) {
+  Value::List writes;
+  bool is_announced = step.state != State::write;
+  for (std::size_t i = 0; i < pass.group.size(); ++i) {
+    const Value& resource = pass.group[i].resource;
+    Value status = resource_status(resource, step, pass.live, pass.space.now);
+    const Value& record = pass.records.empty() ? at(resource, {"status", "pravegagen"}) : pass.records[i];
+    if (!record.empty()) status.set("pravegagen", record);
+    add_events(pass, resource, status, step);
+    if (!is_announced && affects(step.action.text_at("component"), resource)) {
+      step.events.push_back(event_about(resource, "Normal", "Updating", step.action.text_at("what")));
+      is_announced = true;
+    }
+    Value patch = merge_patch(at(resource, "status"), status);
+    if (patch.empty()) continue;
+    writes.push_back(patch_write(resource, Value::map({{"status", std::move(patch)}}), true));
+    writes.back().set("subresource", "status");
+  }
+  for (Value& write : step.writes) writes.push_back(std::move(write));
+  step.writes = std::move(writes);
+}
+
+}  // namespace
+
+NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
+  GroupPass pass{group, space, space.answers.progress("progress/" + group_id(group)), space.objects};
+  if (std::optional<NextStep> out = yield_to_upstream(pass)) return std::move(*out);
+  const bool is_paused = std::ranges::count(annotation_values(group, "paused"), "true") > 0;
+  const bool is_deleting = std::ranges::any_of(group, [](const GroupMember& member) { return is_being_deleted(member.resource); });
+  if (!is_paused || space.is_terminating) {
+    Value::List writes = release_claims(group, space.objects);
+    if (writes.empty()) writes = finalizer_writes(group, space.is_terminating && is_deleting);
+    if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
+  }
+  // Kubernetes deletes everything in the namespace, and rejects new objects.
+  if (space.is_terminating) return {};
+  NextStep out = is_deleting ? delete_members(pass) : update_group(pass);
+  if (out.state == State::read) return out;
+  if (out.reason == "ReadFailed") {
+    out.progress = pass.progress;
+    if (out.state == State::wait) return out;
+  }
+  if (is_paused) out.writes = {};
+  if (is_paused && out.state != State::done) pause(pass, out);
+  // These writes change the resources, so they cannot follow a write of the status.
+  if (out.state == State::write && out.action.is_null()) return out;
+  const std::string_view failure = space.answers.text("failure/" + group_id(group));
+  if (out.state == State::write && !failure.empty()) {
+    out.reason = "WriteFailed";
+    out.message += concat({" failed: ", failure});
+  }
+  report(pass, out);
+  return out;
+}
+
+}  // namespace pvg::reconcile

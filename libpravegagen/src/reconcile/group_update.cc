@@ -1,0 +1,141 @@
+// The update of a group of custom resources, and the record of it in their status.
+#include <algorithm>
+#include <utility>
+
+#include "commands/status.h"
+#include "operations/steps.h"
+#include "program/metadata.h"
+#include "reconcile/group_pass.h"
+#include "reconcile/next.h"
+#include "reconcile/ownership.h"
+#include "reconcile/requests.h"
+#include "reconcile/resource_status.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+bool has_record(const GroupMember& member) { return !recorded(member.resource, "mode").is_null(); }
+
+std::vector<Stage> stream_check_stages(const Run& run) {
+  std::vector<Stage> out;
+  for (const Value& tree : stream_check_jobs(run)) {
+    const ComparedObject job{"batch/v1", "Job", std::string(metadata_text(tree, "namespace")), std::string(metadata_text(tree, "name")),
+                             nullptr,    tree};
+    Stage& stage = out.emplace_back();
+    stage.title = "Check that a stream can be created";
+    stage.component = component_text(Component::controller);
+    steps::run_job(job, "creates and deletes a test stream", std::chrono::minutes(30), stage.actions);
+    stage.actions.push_back(steps::remove_with_pods(job));
+  }
+  return out;
+}
+
+// Resources are created one at a time. Bookies that started before their PravegaCluster existed would register under the wrong path.
+template <typename Predicate>
+std::optional<NextStep> await_pravega(const GroupPass& pass, const std::vector<ComparedObject>& rendered, Predicate runs) {
+  const auto warning = std::ranges::find(pass.diagnostics.all(), Code::ledger_path_unknown, &Diagnostic::code);
+  const auto is_new_bookie = [&](const ComparedObject& one) {
+    return is_workload(one) && one.node->component == Component::bookie && !runs(one);
+  };
+  if (pass.mode != "hardened" || warning == pass.diagnostics.all().end() || std::ranges::none_of(rendered, is_new_bookie))
+    return std::nullopt;
+  return NextStep{
+      .state = State::wait, .reason = "WaitingForPravegaCluster", .message = diagnostic_text(pass, *warning), .components = {"bookie"}};
+}
+
+// The step has no progress, so the next step plans again and finds the marks.
+NextStep request_step(Value::List marks, std::vector<std::string> components) {
+  const std::string title = "Prepare the requested restart";
+  const Value action = Value::map({{"title", title}, {"what", title}, {"component", components.empty() ? "" : components.front()}});
+  return {.state = State::write,
+          .reason = "Updating",
+          .message = title,
+          .action = action,
+          .writes = std::move(marks),
+          .components = std::move(components)};
+}
+
+// Returns the new status.pravegagen of a member. None of it describes a plan.
+Value record_for(const GroupPass& pass, const GroupMember& member, const NextStep& step, bool is_settled, const Value& handled) {
+  Value record = at(member.resource, {"status", "pravegagen"});
+  const bool is_done = step.state == State::done;
+  Value::List servers;
+  for (const std::size_t other : member.dependencies) servers.push_back(resource_title(pass.group[other].resource));
+  record.set("mode", pass.mode);
+  record.set("uses", std::move(servers));
+  record.set("input", is_settled || is_done ? Value(pass.input_digest) : Value());
+  record.set("handled", handled);
+  if (is_done) record.set("tolerated", step.tolerated);
+  erase_if(record.members(), [](const Member& entry) { return entry.value.empty(); });
+  return record;
+}
+
+}  // namespace
+
+NextStep update_group(GroupPass& pass) {
+  if (!pass.space.config_problem.empty()) return blocked_step("InvalidSpec", pass.space.config_problem);
+  // The API server drops the fields that the CRDs of the upstream operators lack.
+  if (std::ranges::any_of(pass.group, [](const GroupMember& one) {
+        return has_our_status(one.resource) && at(one.resource, {"status", "observedGeneration"}).is_null();
+      })) {
+    return blocked_step("OutdatedCRD", "The installed CRD cannot store the status. Apply the output of `pravegagen crd`");
+  }
+  collect_inputs(pass);
+  CompileOptions options;
+  const Run run = compiled(pass.sources, options, pass.diagnostics);
+  if (pass.diagnostics.has_errors()) return invalid_step(pass);
+  std::vector<ComparedObject> rendered = compared_objects(run.graph);
+  Snapshot snapshot;
+  pass.space.answers.read_for(rendered, snapshot);
+  Value::List requests;  // One entry for each member.
+  for (const GroupMember& member : pass.group) requests.push_back(requests_of(member.resource, pass.space.answers, snapshot));
+  if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+  pass.live = std::move(snapshot.objects);
+  if (const std::string conflict = set_owners(rendered, pass.live); !conflict.empty()) {
+    return {
+        .state = State::wait, .reason = "Conflict", .message = conflict + ". Wait until that object is deleted, or rename the resource"};
+  }
+  const ObjectIndex index(pass.live);
+  const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
+  if (std::optional<NextStep> out = await_pravega(pass, rendered, runs)) return std::move(*out);
+  // A settled cluster has matched this input before, so nobody has requested a new difference. A cluster that runs before pravegagen has
+  // recorded anything about it counts as settled, so that it does not restart just because of the new operator.
+  bool is_settled = true;
+  for (std::size_t i = 0; i < pass.group.size(); ++i) {
+    const Value& resource = pass.group[i].resource;
+    const bool is_running = std::ranges::any_of(rendered, [&](const ComparedObject& one) {
+      return runs(one) && resource_title(one.node->origin->root) == resource_title(resource);
+    });
+    is_settled = is_settled && (has_record(pass.group[i]) ? recorded(resource, "input") == Value(pass.input_digest)
+                                                          : is_running && annotation_values(pass.group, "mode").empty());
+    if (has_record(pass.group[i]) && is_running) add_pending_requests(resource, requests[i], options.restart, options.replace);
+  }
+  options.accepted = annotation_values(pass.group, "accept");
+  Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
+  Value::List restarts = restart_marks(options.restart, rendered, pass.live);
+  NextInput input{pass.sources, options, run, std::move(rendered), observation_of(pass), pass.progress};
+  if (!is_settled && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
+  input.tolerated = recorded(pass.group.front().resource, "tolerated");
+  input.requires_approval = is_settled;
+  input.approvals = annotation_values(pass.group, "approve");
+  if (!options.restart.empty() || !options.replace.empty()) input.request_id = compact_json(requests);
+  NextStep out = next_step(std::move(input), pass.diagnostics);
+  if (pass.diagnostics.has_errors()) return invalid_step(pass);
+  if (out.state == State::read || out.reason == "DataLoss" || out.reason == "Forbidden") return out;
+  for (std::size_t i = 0; i < pass.group.size(); ++i) {
+    const GroupMember& member = pass.group[i];
+    const bool is_new = !has_record(member);
+    const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_finished_plan);
+    pass.records.push_back(record_for(pass, member, out, is_settled, handled));
+  }
+  if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out.components));
+  if (out.state != State::done) return out;
+  out.progress = {};  // From here on, the status records what is complete.
+  out.writes = std::move(marks);
+  return out;
+}
+
+}  // namespace pvg::reconcile

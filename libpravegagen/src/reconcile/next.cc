@@ -1,0 +1,235 @@
+#include "reconcile/next.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "commands/plan.h"
+#include "compare/object_shapes.h"
+#include "model/checksum.h"
+#include "operations/live_fields.h"
+#include "plan/owners.h"
+#include "plan/restart.h"
+#include "program/metadata.h"
+#include "reconcile/resource_status.h"
+#include "reconcile/tolerance.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg {
+
+namespace {
+
+using reconcile::NextStep;
+using reconcile::State;
+
+// The upstream operators put the UID of the custom resource into their objects. Removing it would recreate their StatefulSets.
+void keep_operator_marks(const Value& live, Value& rendered) {
+  Value* metadata = rendered.find("metadata");
+  if (metadata == nullptr) return;
+  const Value& owners = at(live, {"metadata", "ownerReferences"});
+  if (metadata->find("ownerReferences") == nullptr && !owners.is_null()) metadata->set("ownerReferences", owners);
+  for (const std::string_view label : {"owner-rv", "uid"}) {
+    const Value& value = at(live, {"metadata", "labels", label});
+    if (!value.is_null() && metadata->find("labels") != nullptr) metadata->find("labels")->set(label, value);
+  }
+  if (items(at(rendered, {"spec", "volumeClaimTemplates"})).empty()) return;
+  for (Value& claim : member_at(rendered, "spec.volumeClaimTemplates")->items()) {
+    for (const Value& old : items(at(live, {"spec", "volumeClaimTemplates"}))) {
+      if (metadata_text(old, "name") == metadata_text(claim, "name")) keep_operator_marks(old, claim);
+    }
+  }
+}
+
+class Stepper {
+ public:
+  Stepper(NextInput input, Diagnostics& diagnostics) : input_(std::move(input)), diagnostics_(diagnostics), progress_(input_.progress) {
+    input_.seen.policy.accepts_missing_pods = std::ranges::count(input_.options.accepted, kAcceptMissingPods) > 0;
+    std::string text;
+    for (const ComparedObject& object : input_.rendered) text += compact_json(object.tree);
+    rendered_digest_ = checksum(text);
+    const CompileOptions& options = input_.options;
+    const std::string target = checksum(concat({rendered_digest_, input_.request_id, join(options.restart, ","), ";",
+                                                join(options.replace, ","), ";", join(options.accepted, ",")}));
+    if (progress_.text_at("target") != target) progress_ = Value::map({{"target", target}, {"tolerated", input_.tolerated}});
+    plan_ = execution::Execution(at(progress_, "execution"));
+  }
+
+  NextStep step() {
+    const std::string_view origin = find_origin(input_.seen.live, input_.rendered);
+    reconcile::note_stored_content(input_.seen.live, progress_);
+    std::optional<NextStep> out = plan_.tasks().empty() && progress_.find("completes") == nullptr ? std::nullopt : continue_plan();
+    if (!out || is_due_for_new_plan(*out)) out = start_plan();
+    out->origin = origin;
+    if (out->state == State::read) return std::move(*out);
+    if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
+    progress_.set("execution", plan_.saved());
+    out->has_finished_plan = has_finished();
+    out->tolerated = at(progress_, "tolerated");
+    out->progress = std::move(progress_);
+    return std::move(*out);
+  }
+
+ private:
+  [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
+  [[nodiscard]] bool has_requests() const {
+    return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
+  }
+
+  // A workload has the annotation from the request for a restart until its end.
+  [[nodiscard]] bool has_marked_workload() const {
+    const ObjectIndex live(input_.seen.live);
+    return std::ranges::any_of(input_.rendered, [&](const ComparedObject& object) {
+      const ComparedObject* same = is_workload(object) ? live.find(object) : nullptr;
+      return same != nullptr && !at(same->tree, {"metadata", "annotations"}).text_at(kRestartAnnotation).empty();
+    });
+  }
+
+  std::optional<NextStep> continue_plan() {
+    std::optional<NextStep> out = reconcile::continue_plan(plan_, input_.seen, outcome_);
+    follows_plan_ = outcome_.verdict == execution::Verdict::finished;
+    if (follows_plan_) progress_.set("finished", true);
+    progress_.erase("completes");
+    if (out && plan_.tasks().empty()) progress_.set("completes", true);  // The writes of this step are the last ones of the plan.
+    return out;
+  }
+
+  [[nodiscard]] bool awaits_job() const { return !plan_.tasks().empty() && plan_.tasks().front().action.is<op::AwaitJob>(); }
+
+  // Only a new plan notices changes to the cluster, such as a deleted ConfigMap that the awaited pods need. A replacement is not planned
+  // again, because that could delete the new volumes of a pod that starts slowly.
+  [[nodiscard]] bool is_due_for_new_plan(const NextStep& step) const {
+    constexpr std::int64_t kSeconds = 120;
+    return step.waited_seconds >= kSeconds && input_.seen.now - integer_at(progress_, {"planned"}) >= kSeconds && !has_requests() &&
+           !awaits_job();
+  }
+
+  NextStep start_plan() {
+    plan_.start(Stages());
+    CompileOptions options = input_.options;
+    if (!has_requests()) options.restart = options.replace = {};
+    if (input_.run.mode == Mode::operators) {
+      const ObjectIndex live(input_.seen.live);
+      for (ComparedObject& object : input_.rendered) {
+        if (const ComparedObject* same = live.find(object)) keep_operator_marks(same->tree, object.tree);
+      }
+    }
+    const bool has_restart = has_requests() || has_marked_workload();
+    PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), input_.run, diagnostics_);
+    if (diagnostics_.has_errors()) return {};
+    Plan plan{filled_differences(state.before, state.after)};
+    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, follows_plan_, progress_);
+    if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
+    complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
+    if (diagnostics_.has_errors()) return {};
+    std::vector<Stage>& stages = plan.stages.stages;
+    if (!has_finished() && plan.stages.blockers.empty()) stages.insert(stages.end(), input_.checks.begin(), input_.checks.end());
+    // A requested restart needs no approval, but it does not approve other changes to the pods.
+    const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
+    const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
+    NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
+    if (out.state == State::done) out.message = std::move(tolerated.description);
+    out.plan = plan_value(plan);
+    return out;
+  }
+
+  NextStep first_step(const Stages& plan, bool requires_approval) {
+    if (!plan.blockers.empty()) {
+      const Blocker& first = plan.blockers.front();
+      const bool loses_data = first.risk == Risk::data_loss;
+      return {.state = State::blocked,
+              .reason = loses_data ? "DataLoss" : "Forbidden",
+              .message = concat(
+                  {first.object, ": ", first.message, " [", loses_data ? first.name() : code_text(first.code), "]. Hint: ", first.hint})};
+    }
+    if (plan.stages.empty()) {
+      progress_.set("finished", true);
+      return {};
+    }
+    const auto restarts = std::ranges::find_if(plan.stages, [](const Stage& stage) { return stage.risk != Risk::none; });
+    if (requires_approval && restarts != plan.stages.end() && std::ranges::count(input_.approvals, rendered_digest_) == 0) {
+      return {
+          .state = State::blocked,
+          .reason = "ApprovalRequired",
+          .message = concat(
+              {"No spec has changed, but the objects differ from what this version of pravegagen renders. The update includes this stage: ",
+               restarts->title, " [", risk_label(restarts->risk),
+               "]. To start it, set the annotation pravegagen.io/approve=", rendered_digest_})};
+    }
+    progress_.set("planned", input_.seen.now);
+    plan_.start(plan);
+    std::optional<NextStep> out = continue_plan();
+    // Nothing has been written yet, so the next call can plan again. A new plan would run a failed Job again instead of reporting it.
+    if (!out || (out->state != State::write && !awaits_job())) plan_.start(Stages());
+    if (!out) return follows_plan_ ? NextStep() : NextStep{.state = State::blocked, .reason = "Conflict", .message = outcome_.detail};
+    return std::move(*out);
+  }
+
+  NextInput input_;
+  Diagnostics& diagnostics_;
+  Value progress_;
+  execution::Execution plan_;
+  execution::Outcome outcome_;
+  std::string rendered_digest_;
+  bool follows_plan_ = false;  // A plan has finished in this call.
+};
+
+// A status that pravegagen computed does not show that an upstream operator runs the cluster.
+Run compiled_for_next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options,
+                      Diagnostics& diagnostics) {
+  Run run = read(sources, options, diagnostics, 0, input_count);
+  for_each_resource(run.program,
+                    [](auto& resource) { resource.live = resource.live && !reconcile::has_our_status(resource.document->root); });
+  complete(sources, options, run, diagnostics);
+  if (is_readable(diagnostics)) compile(run, diagnostics);
+  return run;
+}
+
+Value::List resource_statuses(const Run& run, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
+  Value::List out;
+  for_each_resource(run.program, [&](const auto& resource) {
+    Value tree = resource.document->root;
+    tree.find("metadata")->set("namespace", resource.namespace_);
+    Value entry = Value::map({{"kind", tree.text_at("kind")}, {"name", resource.name}});
+    if (!resource.namespace_.empty()) entry.set("namespace", resource.namespace_);
+    entry.set("status", reconcile::resource_status(tree, step, live, now));
+    out.push_back(std::move(entry));
+  });
+  return out;
+}
+
+}  // namespace
+
+NextStep next_step(NextInput input, Diagnostics& diagnostics) { return Stepper(std::move(input), diagnostics).step(); }
+
+CompileResult next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options, std::string_view now) {
+  CompileResult result;
+  const Run run = compiled_for_next(sources, input_count, options, result.diagnostics);
+  reconcile::Answers answers(sources, input_count, result.diagnostics);
+  reconcile::Snapshot snapshot;
+  std::vector<ComparedObject> rendered;
+  if (!result.diagnostics.has_errors()) rendered = compared_objects(run.graph);
+  answers.read_for(rendered, snapshot);
+  Value progress = answers.progress("progress");
+  NextStep step;
+  Value::List statuses;
+  if (!snapshot.is_complete()) {
+    step = incomplete_step(std::move(snapshot));
+    if (step.state != State::read) step.progress = std::move(progress);
+  } else if (!result.diagnostics.has_errors()) {
+    step = next_step({sources,
+                      options,
+                      run,
+                      std::move(rendered),
+                      {snapshot.objects, answers, reconcile::seconds_of(now).value_or(0)},
+                      std::move(progress)},
+                     result.diagnostics);
+    if (step.state != State::read) statuses = resource_statuses(run, step, snapshot.objects, now);
+  }
+  conclude(options, result.diagnostics);
+  Value out = step_value(std::move(step));
+  if (!statuses.empty()) out.set("statuses", std::move(statuses));
+  result.output = compact_json(out) + "\n";
+  return result;
+}
+
+}  // namespace pvg

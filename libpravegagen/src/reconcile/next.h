@@ -1,0 +1,42 @@
+// The next step of a client that brings a cluster to the state of its custom resources (docs/embedding-operators.md).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "commands/compile.h"
+#include "operations/stages.h"
+#include "reconcile/continuation.h"
+#include "reconcile/next_step.h"
+
+namespace pvg {
+
+struct NextInput {
+  const std::vector<Source>& sources;
+  CompileOptions options;
+  const Run& run;
+  std::vector<ComparedObject> rendered;
+  reconcile::Observation seen;
+  Value progress;
+
+  std::vector<Stage> checks = {};  // These stages follow the plan.
+  Value tolerated = {};            // The initial value of NextStep::tolerated.
+  bool requires_approval = false;  // A change that restarts pods is blocked unless the digest of the rendered objects is approved.
+  std::vector<std::string> approvals = {};
+  std::string request_id = {};  // If it changes, the options `restart` and `replace` act again.
+};
+
+[[nodiscard]] reconcile::NextStep next_step(NextInput input, Diagnostics& diagnostics);
+
+// The sources from `input_count` on are the client's answers and its progress. `now` is an RFC 3339 time, or empty.
+[[nodiscard]] CompileResult next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options,
+                                 std::string_view now);
+
+// Returns a step for each group of linked custom resources in the namespace of the options. The inputs can contain a default RenderConfig.
+[[nodiscard]] CompileResult reconcile_namespace(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options,
+                                                std::string_view now);
+
+}  // namespace pvg

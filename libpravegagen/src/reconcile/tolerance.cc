@@ -1,0 +1,79 @@
+#include "reconcile/tolerance.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "execution/writes.h"
+#include "model/checksum.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/group_stages.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg::reconcile {
+
+namespace {
+
+std::string difference_digest(const ObjectDifference& difference) {
+  std::string text = object_key(difference.object);
+  for (const FieldChange& field : difference.fields) text += concat({field.path, compact_json(field.before), compact_json(field.after)});
+  return checksum(text);
+}
+
+}  // namespace
+
+void note_writes(const std::vector<execution::Write>& writes, Value& progress) {
+  Value generations;
+  for (const execution::Write& write : writes) {
+    const bool is_manifest = write.verb == execution::Write::Verb::apply || write.verb == execution::Write::Verb::update;
+    if (is_manifest) generations.set(reference_of(write.body).title(), generation_of(write.live));
+  }
+  progress.set("written", std::move(generations));
+}
+
+// A client does not pass the response to a write. The next read shows the same content unless the generation has risen a second time.
+void note_stored_content(const std::vector<ComparedObject>& live, Value& progress) {
+  const Value written = at(progress, "written");
+  progress.erase("written");
+  if (written.is_null()) return;
+  Value stored = at(progress, "stored").is_map() ? at(progress, "stored") : Value();
+  for (const ComparedObject& object : live) {
+    const std::string title = title_of(object);
+    if (written.find(title) == nullptr) continue;
+    const bool is_only_write = generation_of(object.tree) <= integer_at(written, {title}) + 1;
+    stored.set(object_key(object), is_only_write ? content_digest(object.tree) : "");
+  }
+  progress.set("stored", std::move(stored));
+}
+
+Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live, bool follows_plan,
+                           Value& progress) {
+  const ObjectIndex index(live);
+  Value::List tolerated;
+  Value::List others;
+  Tolerated out;
+  std::erase_if(differences, [&](const ObjectDifference& difference) {
+    if (difference.kind != ChangeKind::changed || difference.fields.empty()) return false;
+    const Value digest = difference_digest(difference);
+    const auto is_listed = [&](std::string_view list) { return std::ranges::count(items(at(progress, list)), digest) > 0; };
+    const ComparedObject* object = index.find(difference.object);
+    const bool is_stored = object != nullptr && at(progress, "stored").text_at(object_key(*object)) == content_digest(object->tree);
+    const bool is_from_admission = follows_plan && is_listed("differences") && is_stored;
+    const bool scales = changes_field(difference, "spec.replicas");
+    const bool is_tolerated = !scales && (is_from_admission || is_listed("tolerated"));
+    (is_tolerated ? tolerated : others).push_back(digest);
+    if (scales ? is_from_admission : is_tolerated && out.description.empty()) {
+      out = {concat({title_of(difference.object), " differs in ", scales ? "spec.replicas" : difference.fields.front().path,
+                     ", because an admission webhook or another program changes it in every update"}),
+             scales};
+    }
+    return is_tolerated;
+  });
+  progress.set("tolerated", std::move(tolerated));
+  progress.set("differences", std::move(others));
+  progress.erase("stored");
+  return out;
+}
+
+}  // namespace pvg::reconcile
