@@ -87,23 +87,29 @@ Failure Session::run_once(std::string_view namespace_, Words words, bool is_quie
   return reply.failure;
 }
 
-Session::Reply Session::attempt(std::string_view namespace_, const Words& words, std::string_view input) {
+Session::Reply Session::send(std::string_view namespace_, const Words& words, std::string_view input) {
   const std::optional<Clock::duration> limit = words.front() == "exec" ? std::nullopt : std::optional<Clock::duration>(kCallLimit);
-  while (true) {
-    Reply reply = call(namespace_, words, input, limit);
-    if (!reply.failure) return reply;
-    const Clock::time_point failed_at = Clock::now();
-    while (call({}, {"get", "--raw=/version"}, {}, kProbeLimit).failure) {
-      if (!is_disconnected_) {
-        display_.print_output(reply.errors);
-        display_.set_detail("Cannot reach the API server; retrying");
-      }
-      is_disconnected_ = true;
-      if (Clock::now() - failed_at > kReconnectLimit) throw Stopped(kCannotReadOrWrite, "lost the connection to the API server");
-      sleep(std::chrono::seconds(1));
+  Reply reply = call(namespace_, words, input, limit);
+  if (!reply.failure) return reply;
+  const Clock::time_point failed_at = Clock::now();
+  while (call({}, {"get", "--raw=/version"}, {}, kProbeLimit).failure) {
+    if (!is_disconnected_) {
+      display_.print_output(reply.errors);
+      display_.set_detail("Cannot reach the API server; retrying");
     }
-    if (!std::exchange(is_disconnected_, false)) return reply;
-    display_.set_detail("Reconnected to the API server");
+    is_disconnected_ = true;
+    if (Clock::now() - failed_at > kReconnectLimit) throw Stopped(kCannotReadOrWrite, "lost the connection to the API server");
+    sleep(std::chrono::seconds(1));
+  }
+  reply.was_disconnected = std::exchange(is_disconnected_, false);
+  if (reply.was_disconnected) display_.set_detail("Reconnected to the API server");
+  return reply;
+}
+
+Session::Reply Session::attempt(std::string_view namespace_, const Words& words, std::string_view input) {
+  while (true) {
+    Reply reply = send(namespace_, words, input);
+    if (!reply.was_disconnected) return reply;
   }
 }
 

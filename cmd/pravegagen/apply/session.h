@@ -45,6 +45,7 @@ class Session {
     Failure failure;
     std::string output;
     std::string errors;
+    bool was_disconnected = false;  // The command failed while the API server was unreachable. It might still have taken effect.
   };
 
   // Reads --context, --kubeconfig and --timeout. Throws UsageError.
@@ -57,6 +58,9 @@ class Session {
 
   // Runs kubectl once. Unless `is_quiet`, it uses this process's standard error, where an authentication plugin can show its instructions.
   [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output);
+  // Runs kubectl once. After a lost connection, it waits until the API server is reachable and then returns the failure, so that the caller
+  // can check the preconditions of a write again.
+  [[nodiscard]] Reply send(std::string_view namespace_, const Words& words, std::string_view input = {});
   // Runs kubectl, and repeats the command after a lost connection. The reply has a failure if the API server rejected the command.
   [[nodiscard]] Reply attempt(std::string_view namespace_, const Words& words, std::string_view input = {});
   // Like attempt(), but also retries a rejected command a few times, because it can conflict with a controller.

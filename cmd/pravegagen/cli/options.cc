@@ -202,6 +202,7 @@ std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view 
 
 std::vector<OptionRow> execution_options() {
   return {{"yes", "y", "", "", "Do not ask for confirmation"},
+          {"dry-run", "", "", "", "Show the plan without changing the cluster"},
           {"context", "", "NAME", "", "Name of the kubeconfig context to use"},
           {"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"},
           {"timeout", "", "DURATION", "",
