@@ -1,7 +1,8 @@
 """Usage: released.py PRAVEGAGEN
 
-Renders every golden, parity and bug-report input that a released commit accepted. Such an input may be rejected today only with
-diagnostic codes that the changelog lists in its section on upgrading from that commit. Needs the git history.
+Renders every golden, parity and bug-report input that a released commit accepted. The output must contain every workload and custom
+resource that the release recorded. Only the inputs in REJECTED may be rejected, with codes that the changelog lists in its section on
+upgrading from that commit. Then replays the CLI cases of the latest release (released_cli.py). Needs the git history.
 """
 import io
 import json
@@ -12,8 +13,16 @@ import sys
 import tarfile
 import tempfile
 
+import released_cli
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 RELEASES = ("69744f7", "eb6d549", "06c057b4")  # Oldest first.
+# The keys are the name of the directory and the command line.
+REJECTED = {
+    "custom-storage: render --mode=hardened input.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
+    "reports: render --mode=hardened ZK-07-0.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
+    "reports: render --mode=hardened ZK-14-0.yaml": {"69744f7": "PVG1610"},
+}
 
 
 def accepted_cases(directory):
@@ -44,6 +53,27 @@ def listed_codes(release):
     return set(re.findall(r"PVG\d{4}", "".join(sections)))
 
 
+def workloads(manifests):
+    """Returns the kind and name of each StatefulSet, Deployment and custom resource."""
+    if "\nkind: List\n" in manifests:
+        manifests = re.sub(r"(?m)^[- ] ", "", manifests)
+    return set(re.findall(r"(?m)^kind: (StatefulSet|Deployment|\w+Cluster)\nmetadata:.*\n(?:  .*\n)*?  name: (\S+)", manifests))
+
+
+def input_problem(tool, release, case, words):
+    result = subprocess.run([tool, *words], cwd=case, capture_output=True, text=True, check=False)
+    if code := REJECTED.get(f"{case.name}: {' '.join(words)}", {}).get(release):
+        if result.returncode != 3 or set(re.findall(r"error\[(PVG\d{4})\]", result.stderr)) != {code}:
+            return f"expected a rejection with {code}, but the exit code is {result.returncode}\n{result.stderr}"
+        return None if code in listed_codes(release) else f"the changelog does not list {code}"
+    if result.returncode != 0:
+        return f"exit code {result.returncode}\n{result.stderr}"
+    recorded = case / "expected.yaml"
+    found = workloads(result.stdout)
+    missing = workloads(recorded.read_text()) - found if recorded.exists() else set()
+    return f"the output lacks {sorted(missing) or 'a workload'}" if missing or not found else None
+
+
 def main():
     tool = pathlib.Path(sys.argv[1]).resolve()
     passed = failed = 0
@@ -51,17 +81,20 @@ def main():
         archive = subprocess.run(["git", "archive", release, "golden", "tests"], cwd=ROOT, stdout=subprocess.PIPE, check=False)
         if archive.returncode != 0:
             sys.exit(f"Missing prerequisite: commit {release}. Run `git fetch --unshallow`.")
-        listed = listed_codes(release)
         with tempfile.TemporaryDirectory() as directory, tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
             files.extractall(directory)
             for case, words in accepted_cases(pathlib.Path(directory)):
-                result = subprocess.run([tool, *words], cwd=case, capture_output=True, text=True, check=False)
-                codes = set(re.findall(r"error\[(PVG\d{4})\]", result.stderr))
-                if result.returncode == 0 or (result.returncode == 3 and codes and codes <= listed):
-                    passed += 1
-                else:
+                if problem := input_problem(tool, release, case, words):
                     failed += 1
-                    print(f"{release} {case.relative_to(directory)}: not listed in the changelog: {sorted(codes - listed)}\n{result.stderr}")
+                    print(f"{release} {case.relative_to(directory)}: {' '.join(words)}: {problem}")
+                else:
+                    passed += 1
+            if release == RELEASES[-1]:
+                for name, problems in released_cli.replay(tool, pathlib.Path(directory, "tests/cli/cases")):
+                    passed += not problems
+                    failed += bool(problems)
+                    for problem in problems:
+                        print(f"{release} {name}.case: {problem}")
     print(f"{passed} passed, {failed} failed")
     sys.exit(failed > 0 or passed == 0)
 

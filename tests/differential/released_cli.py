@@ -1,0 +1,75 @@
+"""Replays the CLI cases of a released commit for released.py. Wording may change, but exit codes and JSON keys may not."""
+import importlib.util
+import json
+import pathlib
+import re
+
+CLI_TESTS = pathlib.Path(__file__).resolve().parents[1] / "cli"
+# Maps the name of a case to its intended differences, exactly as the test prints them. Give each entry a comment with the reason.
+CORRECTIONS = {
+    # `status` exits with 5 while too few bookies are writable. The case passes that code to jq, which fails and ends the case early.
+    "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
+}
+
+
+def load_runner():
+    spec = importlib.util.spec_from_file_location("cli_cases", CLI_TESTS / "run.py")
+    module = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module
+
+
+def key_paths(value, path=""):
+    if isinstance(value, list):
+        for item in value:
+            yield from key_paths(item, path + "[]")
+    elif isinstance(value, dict):
+        for key, member in value.items():
+            yield f"{path}.{key}"
+            yield from key_paths(member, f"{path}.{key}")
+
+
+def json_keys(text):
+    """Returns the key paths of all JSON documents that start at the beginning of a line."""
+    keys = set()
+    for start in re.finditer(r"(?m)^[{\[]", text):
+        try:
+            keys.update(key_paths(json.JSONDecoder().raw_decode(text, start.start())[0]))
+        except json.JSONDecodeError:
+            continue
+    return keys
+
+
+def printed_exit_codes(script, text):
+    """Returns the failure codes that the script's `echo ... $?` commands can have printed."""
+    prefixes = "|".join(map(re.escape, set(re.findall(r'echo "?([\w ]*)\$\?', script))))
+    return re.findall(rf"(?m)^(?:{prefixes})([1-5]|70)(?:: |$)", text) if "$?" in script else []
+
+
+def differences(script, released, current):
+    if (old := released["exit", ""].strip()) != (new := current["exit", ""].strip()):
+        yield f"exit code {old} is now {new}"
+    for section, text in released.items():
+        if section[0] == "exit":
+            continue
+        if (old := printed_exit_codes(script, text)) != (new := printed_exit_codes(script, current[section])):
+            yield f"printed exit codes [{' '.join(old)}] are now [{' '.join(new)}]"
+        yield from (f"JSON key {key} is missing" for key in sorted(json_keys(text) - json_keys(current[section])))
+        if "jq " in script and len(re.findall(r"\bnull\b", current[section])) > len(re.findall(r"\bnull\b", text)):
+            yield "jq prints null for a key that had a value"
+
+
+def replay(tool, cases):
+    """Yields the name and the problems of each case. Unchanged cases are skipped, because the test `cli` runs them."""
+    cli = load_runner()
+    runner = cli.Runner(tool)
+    for path in sorted(cases.glob("*.case")):
+        successor = CLI_TESTS / "cases" / path.name
+        if path.stem not in CORRECTIONS and successor.exists() and successor.read_bytes() == path.read_bytes():
+            continue
+        _, sections = cli.parse(path.read_text(encoding="utf-8"))
+        current = runner.run(sections)
+        found = set(differences(cli.body_of(sections, "run"), cli.wanted(sections), current))
+        found |= {f"pravegagen crashed with exit code {code}" for code in current[cli.CODES].split() if int(code) >= 70}
+        listed = set(CORRECTIONS.get(path.stem, ()))
+        yield path.stem, sorted(found - listed) + [f"this correction is obsolete: {text}" for text in sorted(listed - found)]
