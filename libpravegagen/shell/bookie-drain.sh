@@ -1,13 +1,10 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # bookie-ledgers.sh sets the variables.
 __LEDGERS__
-make_read_only() {
-    # shellcheck disable=SC2016 # The inner shell expands its arguments.
-    timeout 20 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "$2" >&3 && head -n 1 <&3' "$pod".__SERVICE__ "${BK_httpServerPort:-8080}" \
-        'PUT /api/v1/bookie/state/readonly HTTP/1.0\r\nContent-Length: 17\r\n\r\n{"readOnly":true}' | grep -q ' 200 '
-}
+writable_rounds=0
 for ((round = 0; ; round++)); do
-    if [ -n "$writable" ] && make_read_only; then
+    [ -z "$writable" ] || writable_rounds=$((writable_rounds + 1))
+    if [ -n "$writable" ] && [ "$(set_read_only true)" = 200 ]; then
         echo "Bookie $writable is now read-only"
         # Writers move their open ledgers to other bookies when a write is rejected. The copy would otherwise close those ledgers.
         sleep 5
@@ -20,8 +17,8 @@ for ((round = 0; ; round++)); do
             echo "$pod cannot become read-only, so it keeps receiving new ledgers. The newest ones are copied after it has stopped."
             exit 0
         fi
-        ((round < 30)) || fail "$(cat /tmp/errors)" "Ledgers still list $pod after $round attempts, so it keeps running."
     fi
+    ((writable_rounds <= 30)) || fail "$(cat /tmp/errors)" "Ledgers still list $pod after $round attempts, so it keeps running."
     recover
 done
 echo "No ledger lists $pod"
