@@ -104,7 +104,7 @@ target_link_libraries(test_readback PRIVATE yaml-cpp)
 
 file(GLOB lists CONFIGURE_DEPENDS api/*/CMakeLists.txt cli/*/CMakeLists.txt)
 list(TRANSFORM lists REPLACE "/CMakeLists.txt$" "")
-foreach(directory IN LISTS lists ITEMS cli docs parity)
+foreach(directory IN LISTS lists ITEMS cli docs parity simulation support/cluster)
   add_subdirectory(${directory})
 endforeach()
 

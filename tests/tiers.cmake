@@ -98,6 +98,8 @@ tier_test(e2e operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND 
 tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
 tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARGET_FILE:call_driver> --all)
+tier_test(extended all-seeds SECONDS 1800 COMMAND ${python} tests/simulation/seeds.py ${tool} $<TARGET_FILE:call_driver>
+  $<TARGET_FILE_DIR:cluster_client> --library=1-10000 --apply=1-100 --script=1-100)
 tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)

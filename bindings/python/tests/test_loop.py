@@ -1,15 +1,15 @@
-"""Loop, against the in-memory cluster of tests/api/reconcile."""
-import importlib.util
+"""Loop, against the in-memory cluster of tests/support/cluster."""
+import importlib
 import pathlib
+import sys
 
 import pravegagen
 import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 STACK = ROOT / "examples" / "quickstart.yaml"
-SPEC = importlib.util.spec_from_file_location("memory_cluster", ROOT / "tests/api/reconcile/memory_cluster.py")
-memory_cluster = importlib.util.module_from_spec(SPEC)
-SPEC.loader.exec_module(memory_cluster)
+sys.path.insert(0, str(ROOT / "tests/support"))
+Cluster = importlib.import_module("cluster").Cluster
 
 
 def run(loop, cluster, inputs, **options):
@@ -22,7 +22,7 @@ def run(loop, cluster, inputs, **options):
 
 
 def test_installs_updates_and_blocks():
-    cluster = memory_cluster.MemoryCluster()
+    cluster = Cluster()
     loop = pravegagen.Loop(cluster.read, cluster.write)
     first = loop.preview(iter([STACK]), namespace="default")
     assert (first.state, first.origin, first.writes[0].verb, cluster.objects) == ("write", "none", "apply", {})
@@ -43,7 +43,7 @@ def test_repeats_a_step_whose_write_failed():
         attempts.append(request)
         raise ConnectionError
 
-    loop = pravegagen.Loop(memory_cluster.MemoryCluster().read, write)
+    loop = pravegagen.Loop(Cluster().read, write)
     for _ in range(2):
         with pytest.raises(ConnectionError):
             loop.step(STACK, namespace="default")

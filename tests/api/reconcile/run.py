@@ -1,13 +1,18 @@
 """run.py DRIVER [--all] [TEST...]: drives a cluster in memory with the actions `next` and `reconcile`. --all kills after every write."""
 
 import copy
-import datetime
 import json
+import pathlib
 import sys
 import unittest
 
-from client import API_VERSIONS, BK, DRIVER, PV, ROOT, ZK, InvalidError, LoopTest, call, check_schema, resource
-from memory_cluster import ApiError
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+
+from client import DRIVER, ROOT, LoopTest, call, check_schema
+from cluster import ApiError
+from cluster.library import InvalidError
+from cluster.objects import merged
+from cluster.resources import API_VERSIONS, BK, PV, ZK, resource
 
 EVERY_WRITE = "--all" in sys.argv
 
@@ -65,11 +70,7 @@ class NextTest(LoopTest):
             self.assertEqual([before[name] != uid for name, uid in self.cluster.uids("Pod").items()], [is_restarted] * 3)
 
     def test_change_by_admission_ends_the_loop(self):
-        def add_label(obj):
-            obj["metadata"].setdefault("labels", {})["team"] = "streams"
-            return obj
-
-        self.cluster.admit = add_label
+        self.cluster.admit = lambda obj: merged(obj, {"metadata": {"labels": {"team": "streams"}}})
         self.assertRegex(self.converge([json.dumps(resource(ZK))])["message"], "differs in metadata.labels")
 
 
@@ -80,7 +81,6 @@ class KilledError(Exception):
 class OperatorTest(LoopTest):
     def setUp(self):
         super().setUp()
-        self.time = datetime.datetime(2028, 2, 28, 23, 58, tzinfo=datetime.UTC)
         self.options = {}
         self.events = []
         self.kill_after = None
@@ -103,15 +103,14 @@ class OperatorTest(LoopTest):
             self.assertTrue(is_teardown or {f"{pod}-decommission", f"{pod}-check"} & set(self.cluster.completed_jobs), pod)
 
     def step(self):
-        self.time += datetime.timedelta(seconds=10)
-        output = self.answered("reconcile", [], namespace="default", now=f"{self.time:%Y-%m-%dT%H:%M:%SZ}", **self.options)
+        output = self.answered("reconcile", [], namespace="default", now=self.cluster.now(), **self.options)
         for step in output.get("steps", []):
             try:
                 self.perform(step, f"progress/{step['id']}")
             except (KilledError, ApiError):
                 step["state"] = "write"
         self.cluster.tick()
-        for workload in self.cluster.all("StatefulSet"):
+        for workload in (one for one in self.cluster.all("StatefulSet") if "deletionTimestamp" not in one["metadata"]):
             down = [pod for pod in self.cluster.pods_of(workload) if "deletionTimestamp" in pod["metadata"]]
             self.assertLessEqual(len(down), max(1, len(self.cluster.pods_of(workload)) - workload["spec"]["replicas"]))
         return output
@@ -150,10 +149,10 @@ class OperatorTest(LoopTest):
 
     def with_kills(self, change, check, stride=3):
         """Makes the change once without a failure, and then with the operator killed after some of its writes."""
-        start = copy.deepcopy(self.cluster.objects)
+        start = self.cluster
         kills = [None]
         for self.kill_after in kills:
-            self.cluster.objects, self.cluster.completed_jobs, self.progress, self.writes = copy.deepcopy(start), [], {}, []
+            self.cluster, self.cluster.completed_jobs, self.progress, self.writes = copy.deepcopy(start), [], {}, []
             change()
             self.settle()
             check()
@@ -208,9 +207,9 @@ class OperatorTest(LoopTest):
         self.install()
         others = {name: uid for name, uid in self.cluster.uids("Pod").items() if "segment-store" not in name}
         self.cluster.patch(*PV, {"spec": {"version": "0.13.0", "pravega": {"image": {"repository": "missing/pravega"}, "rollbackTimeout": 3}}})
-        started = self.time
+        started = self.cluster.seconds
         self.run_until(lambda _: self.condition(PV, "Stalled")["status"] == "True")
-        self.assertTrue(180 <= (self.time - started).total_seconds() < 420, self.time - started)
+        self.assertTrue(180 <= self.cluster.seconds - started < 420, self.cluster.seconds - started)
         self.assertRegex(str(self.condition(PV, "Stalled")), "ImagePullBackOff.*Pod/pravega-pravega-segment-store")
         self.assert_ready(ZK, BK)
         self.assertEqual([self.cluster.get(*PV)["status"][key] for key in ("currentVersion", "targetVersion")], ["0.12.0", "0.13.0"])
@@ -223,13 +222,13 @@ class OperatorTest(LoopTest):
         """The CRDs admit these changes while a resource is stalled."""
         self.install(resource(ZK, replicas=7), resource(BK), resource(PV))
         self.cluster.store({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys", "namespace": "default"}})
-        start = self.cluster.objects
+        start = self.cluster
         counts = {"pravegaservice.container.count": "48", "controller.container.count": "48"}
         for key, spec in ((BK, {"options": {"ledgerDirectories": "/other"}}), (BK, {"version": "0.12.0"}), (PV, {"version": "0.12.0"}),
                           (PV, {"pravega": {"options": counts}}), (ZK, {"image": {"tag": "0.2.14"}}), (ZK, {"replicas": 3}),
                           (ZK, {"tls": {"secretName": "keys"}})):
             with self.subTest(spec=spec):
-                self.cluster.objects, self.progress, self.writes = copy.deepcopy(start), {}, []
+                self.cluster, self.progress, self.writes = copy.deepcopy(start), {}, []
                 self.cluster.patch(*key, {"spec": spec})
                 self.settle()
                 self.assertEqual({write.get("subresource") for write in self.writes}, {"status"})
@@ -295,7 +294,7 @@ class OperatorTest(LoopTest):
         before = self.cluster.uids("Pod")
         self.annotate(ZK, "restart", "true")
         self.run_until(lambda _: self.cluster.uids("Pod").get("zk-2", before["zk-2"]) != before["zk-2"])
-        self.cluster.get("Pod", "zk-0")["spec"]["containers"][0]["image"] = "missing"
+        self.cluster.fail_pod("zk-0")
         for _ in range(10):
             self.step()
         self.assertEqual(self.cluster.uids("Pod")["zk-1"], before["zk-1"])
@@ -365,7 +364,7 @@ class OperatorTest(LoopTest):
 
     def test_replacement(self):
         def lose_volume():
-            self.cluster.get("PersistentVolumeClaim", "journal-bk-bookie-2")["status"]["phase"] = "Lost"
+            self.cluster.patch("PersistentVolumeClaim", "journal-bk-bookie-2", {"status": {"phase": "Lost"}})
             self.annotate(BK, "replace", "bk-bookie-2")
 
         def check():

@@ -1,4 +1,4 @@
-"""run.py PRAVEGAGEN [TEST...]: tests `apply` and `teardown --apply` against fake_kubectl.py, which is the only program on their PATH."""
+"""run.py PRAVEGAGEN HELPERS [TEST...]: tests `apply` and `teardown --apply` against the in-memory cluster, with only kubectl on their PATH."""
 from __future__ import annotations
 
 import contextlib
@@ -10,15 +10,18 @@ import re
 import signal
 import subprocess
 import sys
-import tempfile
 import unittest
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-import fake_kubectl
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
-HERE = pathlib.Path(__file__).resolve().parent
+from cluster.gateway import Gateway
+from faults import FaultyCluster, FaultyKubectl
+
 PRAVEGAGEN = pathlib.Path(sys.argv.pop(1)).resolve()
+HELPERS = sys.argv.pop(1)
 ZOOKEEPER = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk}\nspec: {replicas: 3}\n"
 ROLLING = "--set=ZookeeperCluster.spec.config.tickTime=3000"
 OVERLAY = "{ zookeeper+: { statefulSet+: { spec+: { minReadySeconds: 0 } } } }"
@@ -26,24 +29,34 @@ OVERLAY = "{ zookeeper+: { statefulSet+: { spec+: { minReadySeconds: 0 } } } }"
 
 class ApplyTest(unittest.TestCase):
     def setUp(self) -> None:
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (self.folder / "bin").mkdir()
-        self.kubectl = self.folder / "bin/kubectl"
-        self.kubectl.write_text(f"#!{sys.executable} -IS\n{(HERE / 'fake_kubectl.py').read_text()}")
-        self.kubectl.chmod(0o755)
+        self.cluster = FaultyCluster()
+        self.kubectl = FaultyKubectl(self.cluster)
+        self.gateway = self.enterContext(Gateway(HELPERS, self.kubectl, self.cluster))
+        (self.gateway.bin / "sleep").unlink()
+        self.folder = self.gateway.directory
         self.put("zk.yaml", ZOOKEEPER)
-        self.env = {**os.environ, "PATH": str(self.folder / "bin"), "TERM": "xterm"}
-        for name in ("KUBERC", "KUBERNETES_SERVICE_HOST", "NO_COLOR"):
-            self.env.pop(name, None)
+        self.env = {**self.gateway.environment, "PATH": str(self.gateway.bin), "TERM": "xterm"}
 
     def put(self, name: str, text: str = "") -> None:
         (self.folder / name).write_text(text)
 
-    def start(self, *words: str, terminal: int | None = None) -> subprocess.Popen[str]:
-        self.put("calls")
+    @contextlib.contextmanager
+    def start(self, *words: str, terminal: int | None = None) -> Iterator[subprocess.Popen[str]]:
+        self.kubectl.commands.clear()
         output = subprocess.PIPE if terminal is None else terminal
-        return subprocess.Popen([PRAVEGAGEN, *words, "zk.yaml"], cwd=self.folder, env=self.env, text=True,
-                                stdin=subprocess.DEVNULL if terminal is None else terminal, stdout=output, stderr=output)
+        process = subprocess.Popen([PRAVEGAGEN, *words, "zk.yaml"], cwd=self.folder, env=self.env, text=True, start_new_session=True,
+                                   stdin=subprocess.DEVNULL if terminal is None else terminal, stdout=output, stderr=output)
+        self.kubectl.caller = process
+        with ThreadPoolExecutor(1) as pool, process:
+            server = pool.submit(self.gateway.serve, process)
+            yield process
+        server.result()
+
+    @contextlib.contextmanager
+    def real_time(self) -> Iterator[None]:
+        clock = self.env.pop("LD_PRELOAD")
+        yield
+        self.env["LD_PRELOAD"] = clock
 
     def expect(self, code: int, *words: str) -> tuple[str, str]:
         """Returns standard output and standard error."""
@@ -69,13 +82,13 @@ class ApplyTest(unittest.TestCase):
         return screen
 
     def calls(self) -> list[str]:
-        return (self.folder / "calls").read_text().splitlines()
+        return [f"KUBERC={command.kuberc} {command.line}" for command in self.kubectl.commands]
 
     def writes(self) -> list[str]:
-        return [call for call in self.calls() if call.split()[1] in fake_kubectl.WRITES]
+        return [command.line for command in self.kubectl.commands if command.is_write]
 
     def objects(self) -> dict[str, Any]:
-        return dict(json.loads((self.folder / "cluster.json").read_text()))
+        return {f"{kind}/{name}": obj for (kind, name), obj in self.cluster.objects.items()}
 
     def assert_up_to_date(self, *words: str) -> None:
         self.assertEqual(self.expect(0, "apply", *words)[0], "No changes are needed.\n")
@@ -113,7 +126,7 @@ class ApplyTest(unittest.TestCase):
         self.assertNotIn("PodMonitor/zk", self.objects())
 
     def test_requires_permission_to_list_pods_only_for_replace(self) -> None:
-        self.put("no-pods")
+        self.cluster.forbidden_kinds = ("Pod",)
         self.assertNotIn("forbidden", self.expect(0, "apply")[1])
         self.assertIn("pods is forbidden", self.expect(4, "apply", "--replace=zk-1")[1])
 
@@ -138,8 +151,7 @@ class ApplyTest(unittest.TestCase):
 
     def test_asks_again_if_the_cluster_changes_during_the_prompt(self) -> None:
         self.expect(0, "apply")
-        changed = json.dumps({key: obj for key, obj in self.objects().items() if obj["kind"] != "PodDisruptionBudget"})
-        screen = self.on_terminal(1, ["apply", ROLLING], ["y", "n"], lambda: self.put("cluster.json", changed))
+        screen = self.on_terminal(1, ["apply", ROLLING], ["y", "n"], lambda: self.cluster.objects.pop(("PodDisruptionBudget", "zk"), None))
         self.assertIn("the cluster has changed", screen)
         self.assertEqual(self.writes(), [])
 
@@ -153,7 +165,7 @@ class ApplyTest(unittest.TestCase):
         rendered = json.loads(self.expect(0, "render", "--mode=operator", "-n", "streams", "-o", "list")[0])
         for obj in rendered["items"]:
             obj["metadata"]["ownerReferences"] = [{"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "name": "zk"}]
-        self.put("cluster.json", json.dumps({f"{obj['kind']}/{obj['metadata']['name']}": obj for obj in rendered["items"]}))
+            self.cluster.store(obj)
         for command in (["apply"], ["teardown", "--apply"]):
             output, errors = self.expect(1, *command, "--yes")
             self.assertIn("an operator manages this cluster", errors)
@@ -162,7 +174,7 @@ class ApplyTest(unittest.TestCase):
 
     def test_reports_a_missing_kubectl_and_an_unknown_context(self) -> None:
         self.assertIn("cannot locate context unknown", self.expect(4, "apply", "--context=unknown")[1])
-        self.kubectl.unlink()
+        (self.gateway.bin / "kubectl").unlink()
         self.assertEqual(self.expect(4, "apply"), ("", "pravegagen: cannot run 'kubectl': No such file or directory\n"))
 
     def test_rejects_bad_flags_and_input_before_it_runs_kubectl(self) -> None:
@@ -175,22 +187,23 @@ class ApplyTest(unittest.TestCase):
                 self.assertEqual(self.calls(), [])
 
     def test_stops_at_the_timeout_and_continues(self) -> None:
-        self.put("hang")
-        self.assertIn("timed out after 2s", self.expect(1, "apply", "--timeout=2s")[1])
-        (self.folder / "hang").rename(self.folder / "unready")
+        self.kubectl.hangs = True
+        with self.real_time():
+            self.assertIn("timed out after 2s", self.expect(1, "apply", "--timeout=2s")[1])
+        self.kubectl.hangs, self.cluster.holds_pods = False, True
         errors = self.expect(1, "apply", "--timeout=5s")[1]
         self.assertIn("timed out after 5s\nTo continue, run the same command again.", errors)
-        (self.folder / "unready").unlink()
+        self.cluster.holds_pods = False
         self.expect(0, "apply")
         self.assert_up_to_date()
 
     def test_stops_on_a_signal(self) -> None:
-        self.put("unready")
+        self.cluster.holds_pods = True
         for number in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell starts a background job with SIGINT ignored.
-            with self.start("apply") as process:
+            with self.real_time(), self.start("apply") as process:
                 assert process.stderr
-                self.assertIn("    Pods ready: 0 of 3\n", iter(process.stderr.readline, ""))
+                self.assertIn("    Pods up-to-date: 1 of 3\n", iter(process.stderr.readline, ""))
                 process.send_signal(number)
                 self.assertIn("interrupted\nTo continue, run the same command again.", process.stderr.read())
             self.assertEqual(process.returncode, -number)
@@ -198,12 +211,12 @@ class ApplyTest(unittest.TestCase):
     def run_with_kills(self, *words: str) -> None:
         """Kills each run after its second write, until a run completes."""
         for runs in range(1, 20):
-            self.put("kill", "2")
+            self.kubectl.writes_until_kill = 2
             with self.start(*words) as process:
                 errors = process.communicate(timeout=120)[1]
             if process.returncode != -signal.SIGKILL:
                 self.assertEqual((process.returncode, runs > 1), (0, True), errors)
-                (self.folder / "kill").unlink()
+                self.kubectl.writes_until_kill = 0
                 return
         self.fail("the runs make no progress")
 
@@ -212,11 +225,11 @@ class ApplyTest(unittest.TestCase):
         self.put("no-pause.jsonnet", OVERLAY)
         self.run_with_kills("apply", no_pause)
         self.assert_up_to_date(no_pause)
-        self.put("deleted")
-        self.put("kill", "2")
+        self.cluster.deleted.clear()
+        self.kubectl.writes_until_kill = 2
         self.expect(-signal.SIGKILL, "apply", "--yes", "--restart=zookeeper", no_pause)
         self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
-        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
+        self.assertEqual(self.cluster.deleted, ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
         self.assert_up_to_date(no_pause)
         self.run_with_kills("teardown", "--apply", "--delete-data", "--yes")
         self.assertEqual(self.objects(), {})
@@ -225,39 +238,38 @@ class ApplyTest(unittest.TestCase):
         no_pause = "--overlay=no-pause.jsonnet"
         self.put("no-pause.jsonnet", OVERLAY)
         self.expect(0, "apply", no_pause)
-        self.put("deleted")
-        self.put("lost-pod", "zk-0")
-        with self.start("apply", "--yes", "--restart=zookeeper", "--timeout=2m", no_pause) as process:
-            assert process.stderr
-            self.assertIn("    Pod/zk-0 is not ready\n", iter(process.stderr.readline, ""))
-            self.assertRaises(subprocess.TimeoutExpired, process.wait, 2)
-            process.terminate()
-        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2"])
-        (self.folder / "lost-pod").unlink()
+        self.cluster.deleted.clear()
+        self.cluster.failing_pod = "zk-0"
+        errors = self.expect(1, "apply", "--yes", "--restart=zookeeper", "--timeout=2m", no_pause)[1]
+        self.assertIn("    Pod/zk-0 is not ready", errors)
+        self.assertIn("timed out after 2m", errors)
+        self.assertEqual(self.cluster.deleted, ["Pod/zk-2"])
+        self.cluster.failed_pods.clear()
+        self.cluster.settle()
         self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
-        self.assertEqual((self.folder / "deleted").read_text().split(), ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
+        self.assertEqual(self.cluster.deleted, ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
 
     def test_survives_a_short_loss_of_the_connection(self) -> None:
-        self.put("offline", "3")
+        self.kubectl.refusals = 3
         self.assertIn("Reconnected to the API server", self.expect(0, "apply")[1])
         self.assert_up_to_date()
 
     def test_stops_after_a_long_loss_of_the_connection_and_continues(self) -> None:
-        self.put("offline", "1000")
+        self.kubectl.refusals = 1000
         errors = self.expect(4, "apply", "--timeout=15s")[1]
         self.assertIn("The connection to the server was refused", errors)
         self.assertIn("without a connection to the API server", errors)
-        (self.folder / "disconnected").unlink()
+        self.kubectl.refusals = 0
         self.expect(0, "apply")
         self.assert_up_to_date()
 
     def test_shows_why_the_api_server_rejects_a_write(self) -> None:
-        self.put("reject")
+        self.kubectl.rejects_writes = True
         self.assertEqual(self.expect(4, "apply")[1].count("Error from server (Forbidden): not allowed"), 1)
 
     def test_shows_the_log_of_a_failed_job(self) -> None:
         self.expect(0, "apply")
-        self.put("fail-jobs")
+        self.cluster.failing_jobs = ("",)
         errors = self.expect(5, "apply", "--yes", "--set=ZookeeperCluster.spec.replicas=5")[1]
         self.assertRegex(errors, r"the last line of the log\n.*Job/\S+ failed")
         self.assertEqual(self.objects()["StatefulSet/zk"]["spec"]["replicas"], 3)

@@ -1,0 +1,97 @@
+"""Invariant 4: the conditions under which an executor may report that it is done, ready or blocked."""
+
+from cluster.bookkeeper import pod_of
+from cluster.objects import PVC, at, claim_names, is_deleting, is_finished, is_ready, pod_names, server_of, storage_bytes
+
+# In operator mode, these fields depend on the UID of the custom resource.
+OWNER_FIELDS = ("uid", "ownerReferences")
+
+
+def includes(live, desired):
+    if isinstance(desired, dict):
+        return all(includes(at(live, key), value) for key, value in desired.items() if key not in OWNER_FIELDS)
+    if isinstance(desired, list):
+        return len(live or ()) == len(desired) and all(map(includes, live or (), desired))
+    return live == desired or not (live or desired)
+
+
+def desired_workloads(world):
+    return [obj for obj in world.driver.render(world.input) if obj["kind"] in ("StatefulSet", "Deployment")]
+
+
+def unready_pods(world, resource_name=""):
+    names = [name for workload in desired_workloads(world) for name in pod_names(workload)]
+    return [name for name in names if name.startswith(resource_name) and not is_ready(world.cluster.get("Pod", name))]
+
+
+def pod_problems(world, workload, name):
+    cluster, pod = world.cluster, world.cluster.get("Pod", name)
+    if not is_ready(pod):
+        yield f"Pod/{name} is not ready"
+        return
+    if pod.revision != workload.revision:
+        yield f"Pod/{name} is outdated"
+    is_restarted = any(server_of(pod).endswith(component.replace("-", "")) for component in world.change.restart)
+    if is_restarted and world.input is not world.old_input and pod.uid == at(world.installed.get(("Pod", name)), "metadata", "uid"):
+        yield f"Pod/{name} was not restarted"
+    for claim_name, template in zip(claim_names(workload, name), workload["spec"].get("volumeClaimTemplates") or ()):
+        claim = cluster.get(PVC, claim_name)
+        if not claim or is_deleting(claim):
+            yield f"{PVC}/{claim_name} is missing or terminating"
+        elif storage_bytes(claim) < storage_bytes(template):
+            yield f"{PVC}/{claim_name} was not expanded"
+    if server_of(pod) == "bookie":
+        ids = cluster.bookkeeper.ids_of(name) & cluster.bookkeeper.running()
+        if not ids & cluster.bookkeeper.cookies:
+            yield f"bookie {name} has no cookie"
+        if ids & cluster.bookkeeper.read_only:
+            yield f"bookie {name} is read-only"
+
+
+def workload_problems(world, workload):
+    names = pod_names(workload)
+    for name in names:
+        yield from pod_problems(world, workload, name)
+    if server_of(workload) == "zookeeper":
+        ensemble = world.cluster.ensemble_of(names[0])
+        if ensemble.stored_size not in (None, len(names)):
+            yield f"ZooKeeper stores the size {ensemble.stored_size} instead of {len(names)}"
+        if ensemble.members != set(names):
+            yield f"the ZooKeeper members are {', '.join(sorted(ensemble.members))}"
+
+
+def remaining_work(world):
+    """Yields the differences between the cluster and the input."""
+    cluster = world.cluster
+    for desired in world.driver.render(world.input):
+        kind, name = desired["kind"], desired["metadata"]["name"]
+        live = cluster.get(kind, name)
+        if kind == "Job":
+            continue
+        if not live or is_deleting(live):
+            yield f"{kind}/{name} is missing"
+        elif not all(includes(live.get(field), desired.get(field)) for field in ("spec", "data")):
+            yield f"{kind}/{name} differs from the input"
+        elif kind in ("StatefulSet", "Deployment"):
+            yield from workload_problems(world, live)
+    for job in cluster.all("Job"):
+        if not is_finished(job) and not is_deleting(job) and "gitops" not in cluster.applied[job.uid]:
+            yield f"Job/{job.name} is still running"
+    for bookie in sorted(set().union(*cluster.bookkeeper.ledgers) - cluster.bookkeeper.running()):
+        yield f"a ledger still lists the stopped bookie {bookie}"
+
+
+def lasting_cause(world, outcome):
+    """Returns the reason why no executor could continue without a user's decision, if there is one."""
+    if outcome.state == "rejected" and world.change.is_one_way and world.input is world.old_input:
+        return "the change cannot be reverted"
+    for workload in desired_workloads(world):
+        live = world.cluster.get(workload["kind"], workload["metadata"]["name"])
+        if outcome.state == "rejected" and live and server_of(live) == "zookeeper" and 2 * workload["spec"]["replicas"] <= live["spec"]["replicas"]:
+            return "the remaining ZooKeeper members would not be a quorum"
+    bookkeeper = world.cluster.bookkeeper
+    desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
+    obtainable = bookkeeper.running() | {bookie for bookie in bookkeeper.intact() if pod_of(bookie) in desired}
+    if "Job/" in outcome.message and any(not ledger & obtainable and set(map(pod_of, ledger)) & world.stopped_by_others for ledger in bookkeeper.ledgers):
+        return "someone stopped the only bookies that store a ledger"
+    return None

@@ -1,0 +1,218 @@
+"""The executors. Each run() continues until the executor finishes or gives up."""
+
+import copy
+import json
+import re
+import typing
+
+import convergence
+from cluster import ApiError, Cluster
+from cluster.gateway import Gateway
+from cluster.kubectl import Kubectl
+from cluster.library import perform_write
+from cluster.objects import at, has_condition
+from cluster.pods import create_nodes
+from cluster.resources import BK, PV, ZK
+from safety import ViolationError
+from scenarios import NO_CHANGE, Input
+from world import World
+
+
+class Outcome(typing.NamedTuple):
+    state: str  # "done", "rejected" if the planner refuses the change, or "blocked".
+    message: str = ""
+
+
+class Driver:
+    follows_input = False  # Whether a running executor notices a new input.
+
+    def __init__(self):
+        self.rendered, self.clusters = {}, {}
+
+    def accepts(self, _deployment):
+        return True
+
+    def render(self, given):
+        key = given.text, given.settings
+        if key not in self.rendered:
+            self.rendered[key] = self.render_list(given)["items"]
+        return self.rendered[key]
+
+    def install(self, deployment, cluster):
+        for manifest in self.render(Input(deployment)):
+            cluster.apply(manifest)
+        cluster.settle()
+
+    def installed_cluster(self, deployment):
+        if deployment.name not in self.clusters:
+            cluster = Cluster(create_nodes(deployment.nodes))
+            cluster.bookkeeper.replication = deployment.replication
+            self.install(deployment, cluster)
+            self.clusters[deployment.name] = cluster
+        return copy.deepcopy(self.clusters[deployment.name])
+
+
+class Next(Driver):
+    name = "next"
+    follows_input = True
+
+    def __init__(self, library):
+        super().__init__()
+        self.library = library
+
+    def render_list(self, given):
+        return self.library.call("render", [given.text], {}, output="list", set=given.settings)
+
+    def call(self, world, inputs, **options):
+        world.is_reading = False
+        return self.library.call_with_reads(world, self.name, inputs, world.memory, world.known_reads, namespace="default", now=world.now(), **options)
+
+    def perform(self, world, step, progress_key):
+        """Returns the error of a failed write, after which the previous progress stays."""
+        try:
+            for write in step.get("writes", ()):
+                perform_write(world, write)
+        except ApiError as error:
+            return error
+        world.memory[progress_key] = step.get("progress", "")
+        return None
+
+    def run(self, world):
+        while True:
+            step = self.call(world, [world.input.text], **world.input.options())
+            if step["state"] != "write":
+                world.log(f"  {step['state']}: {step.get('message', '')}")
+            error = self.perform(world, step, "progress")
+            if error and error.code != 409:
+                return Outcome("blocked", str(error))
+            if step["state"] in ("done", "blocked"):
+                return Outcome("rejected" if step.get("blockers") else step["state"], step.get("message", ""))
+            if step["state"] == "wait":
+                world.pause()
+
+
+class Reconcile(Next):
+    name = "reconcile"
+
+    def accepts(self, deployment):
+        # The operator does not start bookies without their PravegaCluster.
+        return BK not in deployment.specs or PV in deployment.specs
+
+    def install(self, deployment, cluster):
+        outcome = self.run(World(self, deployment, NO_CHANGE, cluster))
+        assert outcome.state == "done", outcome
+
+    def submit(self, world):
+        requests = {ZK: {}, BK: {}, PV: {}}
+        for component in world.input.restart:
+            annotations = requests[{"zookeeper": ZK, "bookie": BK}.get(component, PV)]
+            annotations["pravegagen.io/restart"] = component if annotations is requests[PV] and not annotations else "true"
+        for pod in world.input.replace:
+            requests[ZK if pod.startswith("zk") else BK]["pravegagen.io/replace"] = pod
+        for one in world.input.resources:
+            world.cluster.apply({**one, "metadata": {**one["metadata"], "annotations": requests[one["kind"], one["metadata"]["name"]]}})
+
+    def check_ready(self, world, step):
+        for write in step.get("writes", ()):
+            name = write["object"]["name"]
+            if write.get("subresource") == "status" and has_condition(write["body"], "Ready"):
+                was_ready = has_condition(world.cluster.get(write["object"]["kind"], name), "Ready")
+                if not was_ready and (pods := convergence.unready_pods(world, name)):
+                    raise ViolationError(4, f"{name} becomes Ready, but Pod/{pods[0]} is not ready")
+
+    def run(self, world):
+        submitted = None
+        while True:
+            if submitted is not world.input:
+                submitted = world.input
+                self.submit(world)
+            before = world.cluster.version, world.event_count
+            (step,) = self.call(world, [], set=world.input.settings)["steps"]
+            if before == (world.cluster.version, world.event_count):
+                self.check_ready(world, step)
+            message = step.get("message", "")
+            if step["state"] != "write":
+                world.log(f"  {step['state']}: {message}")
+            error = self.perform(world, step, f"progress/{step['id']}")
+            if not error or error.code != 409:
+                world.memory[f"failure/{step['id']}"] = str(error or "")
+            if approval := re.search(r"(pravegagen.io/approve)=(\w+)", message):
+                world.cluster.patch(*ZK, {"metadata": {"annotations": {approval[1]: approval[2]}}})
+                world.count_step()
+            elif step["state"] == "blocked" or step.get("stalled"):
+                resources = [world.cluster.get(*key) for key in (ZK, BK, PV)]
+                reasons = {condition.get("reason") for one in resources for condition in at(one, "status", "conditions") or ()}
+                return Outcome("rejected" if reasons & {"DataLoss", "Forbidden"} else "blocked", message)
+            elif step["state"] == "done":
+                return Outcome("done", message)
+            elif step["state"] == "wait" or error:
+                world.pause()
+            elif all(write.get("subresource") for write in step.get("writes", ())):
+                world.count_step()
+
+
+class Apply(Driver):
+    name = "apply"
+
+    def __init__(self, pravegagen, helpers):
+        super().__init__()
+        self.pravegagen, self.helpers = pravegagen, helpers
+
+    def connect(self, cluster):
+        return Gateway(self.helpers, Kubectl({"test": cluster}), cluster)
+
+    def command(self, gateway, given, *words, options=None, environment=None):
+        (gateway.directory / "input.yaml").write_text(given.text)
+        flags = [f"--{name}={value}" for name, values in (options or given.options()).items() for value in values]
+        return gateway.run([self.pravegagen, *words, *flags, "input.yaml"], environment)
+
+    def render_list(self, given):
+        with self.connect(Cluster()) as gateway:
+            code, output, errors = self.command(gateway, given, "render", "--output=list", options={"set": given.settings})
+        assert code == 0, errors
+        return json.loads(output)
+
+    def failure(self, world, state, code, text):
+        message = " | ".join(text.strip().splitlines()[-5:])
+        world.log(f"  exit code {code}: {message}")
+        if code not in (1, 3, 4, 5) or re.search(r"\.sh: line \d+: ", text):
+            raise ViolationError(4, "the executor crashes")
+        return Outcome(state, message.replace("job/", "Job/"))
+
+    def run(self, world):
+        world.is_reading = False
+        with self.connect(world) as gateway:
+            code, output, errors = self.command(gateway, world.input, "apply", "--yes", environment=world.environment)
+        if "Cannot create a plan" in output:
+            return self.failure(world, "rejected", code, output)
+        return self.failure(world, "blocked", code, errors) if code else Outcome("done")
+
+
+class Script(Apply):
+    name = "script"
+
+    def write_script(self, gateway, given):
+        code, script, errors = self.command(gateway, given, "plan", "--from-cluster", "--output=script")
+        (gateway.directory / "plan.sh").write_text(script)
+        return code, script, errors
+
+    def run(self, world):
+        """Plans again after each script, until the plan is empty."""
+        previous = None
+        with self.connect(world) as gateway:
+            for _ in range(8):
+                world.is_reading = False
+                code, script, errors = self.write_script(gateway, world.input)
+                if code:
+                    return self.failure(world, "rejected", code, errors)
+                # A plan cannot know that a webhook will undo its update, so that plan repeats.
+                if "stage_1()" not in script or (world.has_webhook and previous == (script, world.event_count)):
+                    return Outcome("done")
+                previous = script, world.event_count
+                world.log("  a new script starts")
+                world.is_reading = False
+                code, _, errors = gateway.run(["bash", "plan.sh"], world.environment)
+                if code:
+                    return self.failure(world, "blocked", code, errors)
+                world.input.restart = world.input.replace = ()
+        raise ViolationError(4, "the plan never becomes empty")

@@ -1,0 +1,267 @@
+"""regressions.py PRAVEGAGEN CALL_DRIVER HELPERS [TEST...]: runs directed scenarios through every executor, with the invariants in force."""
+
+import copy
+import pathlib
+import sys
+import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+import drivers
+import events
+from cluster import ApiError
+from cluster.library import Library
+from cluster.objects import PVC, has_condition, merged
+from cluster.resources import BK, PV, ZK, resource
+from scenarios import (
+    BOOKKEEPER,
+    CONFIGURE_ZOOKEEPER,
+    HARDENED,
+    LARGE_ZOOKEEPER,
+    NO_CHANGE,
+    ONE_NODE,
+    UPSTREAM_BOOKKEEPER,
+    ZOOKEEPER,
+    Change,
+    Input,
+    restart,
+    scale,
+    upgrade,
+    volume,
+)
+from simulation import converge, create_world, format_trace
+from world import Event
+
+PRAVEGAGEN, CALL_DRIVER, HELPERS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
+LIBRARY = Library(CALL_DRIVER)
+
+
+def scaling(name, replicas):
+    return lambda world, _: events.scale_to(world, name, replicas)
+
+
+def crash(name):
+    return lambda world, _: world.cluster.fail_pod(name, 400) or f"Pod/{name} crashes"
+
+
+class Scenarios:
+    """The scenarios that all executors share."""
+
+    def start(self, deployment, change, *pending):
+        self.world = create_world(self.driver, deployment, change, *pending)
+        self.cluster = self.world.cluster
+
+    def finish(self):
+        try:
+            self.assertEqual((converge(self.world), self.world.pending), ("done", []))
+        except AssertionError as error:
+            error.add_note(format_trace(self.world))
+            raise
+
+    def assert_blocked(self, pattern):
+        outcome = self.driver.run(self.world)
+        self.assertEqual(outcome.state, "blocked", format_trace(self.world))
+        self.assertRegex(outcome.message, pattern)
+
+    def writes(self, text):
+        return [line for line in self.world.writes if text in line]
+
+    def test_terminating_pod_delays_a_rollout(self):
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+        self.cluster.patch("Pod", "zk-0", {"metadata": {"finalizers": ["example.com/slow"]}})
+        self.cluster.delete("Pod", "zk-0")
+        self.assert_blocked("zk-0")
+        self.assertEqual(self.writes("template"), [])
+
+    def test_foreign_finalizers_are_kept(self):
+        keys = ("Service", "zk-client"), ("ConfigMap", "zk-configmap")
+        for change in (NO_CHANGE, CONFIGURE_ZOOKEEPER):
+            self.start(ZOOKEEPER, change)
+            for key in keys:
+                self.cluster.patch(*key, {"metadata": {"finalizers": ["gke.networking.io/l4-ilb-v2"]}})
+            # The additional key makes kubectl replace the object.
+            self.cluster.patch(*keys[1], {"data": {"extra": "value"}} if change.patch else {})
+            self.finish()
+            self.assertEqual([self.cluster.get(*key)["metadata"].get("finalizers") for key in keys], [["gke.networking.io/l4-ilb-v2"]] * 2)
+            self.assertEqual(self.writes("Service/"), [])
+
+    def test_config_map_that_is_deleted_during_a_wait_is_restored(self):
+        def delete(world, _):
+            world.cluster.delete("ConfigMap", "zk-configmap")
+            return "someone deletes the ConfigMap"
+
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER, Event(delete, "template", moments=1))
+        self.finish()
+
+    def test_repeated_manual_scaling_is_not_tolerated(self):
+        self.start(ZOOKEEPER, NO_CHANGE, Event(scaling("zk", 0), "replicas=3", moments=1))
+        events.scale_to(self.world, "zk", 0)
+        self.cluster.settle()
+        self.finish()
+
+    def test_job_without_a_pod_is_reported(self):
+        self.start(ZOOKEEPER, scale(ZK, 5))
+        self.cluster.rejected_pods = {obj["metadata"]["name"] for obj in self.driver.render(self.world.input) if obj["kind"] == "Job"}
+        self.assert_blocked("no (running )?pod")
+
+    def test_lasting_write_failure_is_reported(self):
+        def admit(obj):
+            if obj["kind"] == "Service":
+                raise ApiError(403, "exceeded quota")
+            return obj
+
+        self.start(ZOOKEEPER, NO_CHANGE)
+        self.cluster.delete("Service", "zk-client")
+        self.cluster.admit = admit
+        self.assert_blocked("exceeded quota")
+
+    def test_reverted_zookeeper_scale_down_restores_the_stored_size(self):
+        for pattern, moments in (("apply Job/zk-size-3", 3), ("replicas=3", 1)):
+            self.start(LARGE_ZOOKEEPER, scale(ZK, 3), Event(events.revert, pattern, moments=moments))
+            self.finish()
+            self.assertEqual(self.cluster.ensembles["zk"].stored_size, 5)
+
+    def test_rejected_replacement_keeps_the_stateful_set(self):
+        # The field resembles no known field, so only the API server rejects it.
+        self.start(ZOOKEEPER, Change("add an unknown field", {ZK: {"persistence": {"spec": volume("20Gi", futureOption="fast")}}}))
+        self.assert_blocked("futureOption")
+        self.assertEqual(self.writes("StatefulSet/"), [])
+
+    def test_started_restart_is_not_repeated(self):
+        self.start(HARDENED, NO_CHANGE)
+        self.cluster.patch("Deployment", f"{PV[1]}-pravega-controller", {"metadata": {"annotations": {"pravegagen.io/restart": "started"}}})
+        self.finish()
+        self.assertEqual(self.writes("template"), [])
+
+
+class ClientScenarios(Scenarios):
+    """The scenarios that need options or deployments which the operator does not have."""
+
+    def test_upgrade_waits_for_a_pod_that_fails_meanwhile(self):
+        self.start(UPSTREAM_BOOKKEEPER, upgrade(BK, "0.13.0"), Event(crash("bk-bookie-0"), "delete Pod/bk-bookie-4"))
+        self.finish()
+
+    def test_restart_begins_with_the_unready_pod(self):
+        for uses_variable in (False, True) if isinstance(self.driver, drivers.Apply) else (False,):
+            self.start(ZOOKEEPER, restart("zookeeper"))
+            self.cluster.fail_pod("zk-0")
+            self.world.environment, self.world.input.accept = ({"MISSING_PODS": "accepted"}, ()) if uses_variable else ({}, ("missing-pods",))
+            self.finish()
+            self.assertEqual(self.writes("Pod/"), [f"delete Pod/zk-{i}" for i in (0, 2, 1)])
+
+    def test_owner_references_of_the_operator_are_kept(self):
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+        owner = self.cluster.store(resource(ZK))
+        owners = [{"apiVersion": owner["apiVersion"], "kind": ZK[0], "name": ZK[1], "uid": owner.uid, "controller": True}]
+        self.cluster.patch("StatefulSet", "zk", {"metadata": {"ownerReferences": owners}})
+        self.driver.run(self.world)
+        self.assertEqual(self.cluster.get("StatefulSet", "zk")["metadata"].get("ownerReferences"), owners)
+
+    def test_new_selector_skips_a_missing_pod(self):
+        self.start(ZOOKEEPER, NO_CHANGE, Event(lambda world, _: world.cluster.rejected_pods.clear(), "apply StatefulSet/zk"))
+        self.cluster.commit(merged(self.cluster.get("StatefulSet", "zk"), {"spec": {"selector": {"matchLabels": {"kind": "ZookeeperMember"}}}}))
+        self.cluster.rejected_pods.add("zk-1")
+        self.cluster.delete("Pod", "zk-1")
+        self.cluster.settle()
+        self.world.input.accept = ("missing-pods",)
+        self.finish()
+
+    def test_bookie_returns_during_its_removal(self):
+        for pattern in ("apply Job/bk-bookie-4-decommission", "apply Job/bk-bookie-copies", f"delete {PVC}/journal"):
+            with self.subTest(pattern):
+                self.start(BOOKKEEPER, scale(BK, 4), Event(scaling("bk-bookie", 5), pattern))
+                self.finish()
+                self.assertEqual([name for name in self.cluster.uids(PVC) if name.endswith("-4")], [])
+
+    def test_bookies_that_are_added_during_a_drain_are_drained_too(self):
+        self.start(BOOKKEEPER, scale(BK, 4), Event(scaling("bk-bookie", 6), "apply Job/bk-bookie-4-drain"))
+        self.finish()
+        self.assertIn("bk-bookie-5-drain", self.cluster.completed_jobs)
+
+    def test_reverted_scale_down_keeps_the_bookie(self):
+        for job in ("drain", "decommission"):
+            with self.subTest(job):
+                self.start(BOOKKEEPER, scale(BK, 4), Event(events.revert, f"apply Job/bk-bookie-4-{job}", moments=1))
+                self.finish()
+                self.assertEqual(self.writes(f"delete {PVC}"), [])
+
+    def test_impossible_decommission_can_be_abandoned(self):
+        self.start(BOOKKEEPER, scale(BK, 3))
+        events.scale_to(self.world, "bk-bookie", 3)
+        self.cluster.settle()
+        self.assert_blocked("Job/bk-bookie-4-decommission")
+        self.world.input = self.world.old_input
+        self.finish()
+        self.assertEqual(self.writes(f"delete {PVC}"), [])
+
+    def test_scale_down_precedes_required_anti_affinity(self):
+        self.start(ONE_NODE, scale(BK, 1))
+        self.finish()
+
+
+class NextTest(ClientScenarios, unittest.TestCase):
+    driver = drivers.Next(LIBRARY)
+
+
+class ReconcileTest(Scenarios, unittest.TestCase):
+    driver = drivers.Reconcile(LIBRARY)
+
+    def assert_blocked(self, pattern):
+        super().assert_blocked(pattern)
+        self.assertTrue(has_condition(self.cluster.get(*ZK), "Stalled"))
+
+
+class ApplyTest(ClientScenarios, unittest.TestCase):
+    driver = drivers.Apply(PRAVEGAGEN, HELPERS)
+
+    def test_dry_run_prints_the_plan_and_writes_nothing(self):
+        self.start(BOOKKEEPER, scale(BK, 4))
+        for flags in ([], ["--yes"]):
+            with self.driver.connect(self.world) as gateway:
+                code, output, errors = self.driver.command(gateway, self.world.input, "apply", "--dry-run", *flags)
+            self.assertEqual((code, [command.line for command in gateway.kubectl.commands if command.is_write]), (0, []), errors)
+            self.assertIn("Job/bk-bookie-4-drain", output)
+
+
+class ScriptTest(ClientScenarios, unittest.TestCase):
+    driver = drivers.Script(PRAVEGAGEN, HELPERS)
+
+    def emptied_contexts(self, first_context, **environment):
+        """Runs a teardown, during which the user switches the context and the namespace. Returns the contexts that lose their PVCs."""
+        cluster = self.driver.installed_cluster(ZOOKEEPER)
+        given = Input(ZOOKEEPER)
+        given.text = given.text.replace(', "namespace": "default"', "")
+        with self.driver.connect(cluster) as gateway:
+            kubectl, run = gateway.kubectl, gateway.kubectl.run
+            kubectl.contexts |= {name: copy.deepcopy(cluster) for name in ("production", "staging", None)}
+            kubectl.current_context = first_context
+
+            def run_and_switch(command):
+                reply = run(command)
+                if command.is_write:
+                    for one in kubectl.contexts.values():
+                        one.settle()
+                    if first_context:
+                        kubectl.current_context, kubectl.namespace = "production", "other"
+                return reply
+
+            kubectl.run = run_and_switch
+            (gateway.directory / "plan.sh").write_text(self.driver.command(gateway, given, "teardown", "--delete-data", "--output=script")[1])
+            code, _, errors = gateway.run(["bash", "plan.sh", "--yes", "zk"], environment)
+        self.assertEqual(code, 0, errors)
+        return [name for name, one in kubectl.contexts.items() if not one.all(PVC)]
+
+    def test_context_and_namespace_are_pinned(self):
+        self.assertEqual(self.emptied_contexts("test"), ["test"])
+
+    def test_kubectl_flags_take_precedence(self):
+        self.assertEqual(self.emptied_contexts("test", KUBECTL_FLAGS="--context=staging"), ["staging"])
+
+    def test_runs_in_a_pod_without_a_context(self):
+        self.assertEqual(self.emptied_contexts(None, KUBERNETES_SERVICE_HOST="127.0.0.1"), [None])
+
+
+if __name__ == "__main__":
+    with LIBRARY:
+        tests = unittest.main(exit=False)
+    sys.exit(LIBRARY.returncode or not tests.result.wasSuccessful())

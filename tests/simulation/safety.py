@@ -1,0 +1,71 @@
+"""Invariants 1 to 3, which judge one write against one state of the cluster. A state maps (kind, name) to an object."""
+
+from cluster.objects import PVC, Stored, is_deleting, is_ready, ordinal, pod_names, selects, server_of
+from cluster.workloads import is_parallel, next_pod_to_update
+
+
+class ViolationError(AssertionError):
+    def __init__(self, invariant, message):
+        super().__init__(f"invariant {invariant}: {message}")
+
+
+def stopped_pods(world, state, old, new):
+    """Returns the ready pods that a write stops, directly or in the next step of the StatefulSet controller. A deletion has no `new`."""
+    pods = []
+    if old["kind"] == "Pod" and new is None:
+        pods = [state.get(("Pod", old.name))]
+    elif old["kind"] == "StatefulSet":
+        old = state.get(("StatefulSet", old.name), old)
+        pods = [state.get(("Pod", name)) for name in pod_names(old)]
+        if new is not None:
+            count = new["spec"]["replicas"]
+            is_update = new["spec"]["template"] != old["spec"]["template"] or new["spec"].get("updateStrategy") != old["spec"].get("updateStrategy")
+            desired = [state.get(("Pod", name)) for name in pod_names(new)]
+            updated = next_pod_to_update(Stored(new), desired, world.cluster.mounts) if is_update else None
+            # With OrderedReady, the controller itself removes one pod at a time, and only while the others are ready.
+            pods = [*(pods[count:] if is_parallel(new) else ()), updated]
+    return [pod for pod in pods if is_ready(pod)]
+
+
+def disruption(world, state, old, new):
+    """Describes how a write exceeds a PodDisruptionBudget or costs the quorum, if it does."""
+    if not (pods := stopped_pods(world, state, old, new)):
+        return None
+    stopped = [pod.name for pod in pods]
+    workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items() if kind == "StatefulSet"]
+    # The budgets of the installation apply, because a scale-down to one pod can remove a budget before it removes the pods.
+    for budget in (obj["spec"] for (kind, _), obj in world.installed.items() if kind == "PodDisruptionBudget"):
+        if selects(budget["selector"], pods[0]["metadata"]["labels"]):
+            peers = [name for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"]) for name in pod_names(one)]
+            down = [name for name in peers if not is_ready(state.get(("Pod", name)))]
+            if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
+                return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
+    if server_of(pods[0]) == "zookeeper":
+        members = world.cluster.ensemble_of(stopped[0]).members
+        serving = {name for name in members if is_ready(state.get(("Pod", name)))}
+        if len(members) >= 3 and 2 * len(serving) > len(members) >= 2 * len(serving - set(stopped)):
+            return f"stopping {stopped[0]} costs the quorum of the members {sorted(map(ordinal, members))}"
+    return None
+
+
+def deletion_of_used_claim(world, state, old, new):
+    if old["kind"] == PVC and new is None and not is_deleting(old):
+        for kind, name in state:
+            if kind == "Pod" and old.name.endswith(f"-{name}") and name not in world.change.replace:
+                return f"the write deletes {PVC}/{old.name} while its pod exists"
+    return None
+
+
+def check_write(world, seen, actual, old, new):
+    """A write is a fault only if it is harmful both in the state of the executor's last reads and in the actual state."""
+    if old.uid in world.foreign:
+        raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
+    for invariant, harm in ((1, deletion_of_used_claim), (2, disruption)):
+        if (message := harm(world, actual, old, new)) and harm(world, seen, old, new):
+            raise ViolationError(invariant, message)
+
+
+def check_ledgers(cluster):
+    intact = cluster.bookkeeper.intact()
+    if lost := [sorted(ledger) for ledger in cluster.bookkeeper.ledgers if not ledger & intact]:
+        raise ViolationError(1, f"the ledger on {', '.join(min(lost))} has lost its last replica")

@@ -1,0 +1,79 @@
+"""Builds the world of a seed, and acts as the user who runs an executor until it is done."""
+
+import itertools
+import random
+
+import convergence
+import events
+import safety
+import scenarios
+from cluster.objects import PVC, has_condition
+from world import Event, KilledError, World
+
+
+def create_world(driver, deployment, change, *pending, **options):
+    cluster = driver.installed_cluster(deployment)
+    world = World(driver, deployment, change, cluster, pending, **options)
+    world.log(f"{driver.name}; {deployment.name}; {change.name}; {world.pace} controllers")
+    for pod in change.replace:
+        cluster.patch(PVC, f"{'data' if pod.startswith('zk') else 'journal'}-{pod}", {"status": {"phase": "Lost"}})
+        cluster.fail_pod(pod, 0)
+        cluster.tick()
+    return world
+
+
+def world_of_seed(driver, seed):
+    source = random.Random(seed)
+    deployment, change = scenarios.choose(source, driver.accepts)
+    actions = source.choices(list(events.WEIGHTS), list(events.WEIGHTS.values()), k=source.choice((1, 1, 2, 2, 3, 4)))
+    # Early writes are more likely, so that most events happen before the executor has finished.
+    pending = [Event(action, writes=round(source.triangular(0, change.writes, 1)), moments=source.choice((0, 0, 1, 1, 2, 3, 5)),
+                     reads=source.choice((0, 0, source.randrange(12)))) for action in actions]
+    return create_world(driver, deployment, change, *pending, pace=source.choices(("fast", "normal", "slow"), (6, 3, 1))[0], seed=seed)
+
+
+def repair(world):
+    """Follows the advice of a blocked executor: waits for crashed pods and deletes failed Jobs."""
+    cluster = world.cluster
+    cluster.seconds = max([cluster.seconds, *cluster.failed_pods.values()])
+    cluster.settle()
+    for job in cluster.all("Job"):
+        if has_condition(job, "Failed"):
+            world.log(f"the user deletes Job/{job.name}")
+            cluster.delete("Job", job.name)
+    safety.check_ledgers(cluster)
+    world.idle_pauses = 0
+
+
+def converge(world):
+    """Returns "done", or the lasting cause that blocks the executor. Raises ViolationError."""
+    repaired_events = 0
+    while True:
+        try:
+            outcome = world.driver.run(world)
+        except KilledError:
+            world.memory = {}
+            for _ in range(world.random.choice((0, 1, 10))):
+                world.cluster.tick(world.random.choice((5, 100)))
+            continue
+        safety.check_ledgers(world.cluster)
+        if outcome.state == "done":
+            if world.seen_events != world.event_count:
+                continue
+            if problem := next(convergence.remaining_work(world), None):
+                raise safety.ViolationError(4, f"the executor is done, but {problem}")
+            return "done"
+        if repaired_events == world.event_count:
+            if cause := convergence.lasting_cause(world, outcome):
+                return cause
+            raise safety.ViolationError(4, f"the executor is {outcome.state} without a lasting cause: {outcome.message}")
+        repair(world)
+        repaired_events = world.event_count
+
+
+def format_trace(world, limit=None):
+    """With a limit, the trace has only its heading, the events, the line before each event, and the last lines."""
+    lines = [f"{next(group)[0]:6}s {line}" for line, group in itertools.groupby(world.trace, lambda entry: entry[1])]
+    kept = [line if not limit or i == 0 or i >= len(lines) - limit or "EVENT" in "".join(lines[i:i + 2]) else "        ..."
+            for i, line in enumerate(lines)]
+    return "\n".join(line for line, _ in itertools.groupby(kept))

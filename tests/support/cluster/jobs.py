@@ -1,0 +1,113 @@
+"""The Job controller, and the effects of the scripts in libpravegagen/shell that Jobs run.
+
+A Job runs for at least LAST_TICK ticks. Its function is called in each of them, and returns False to keep the Job running for longer.
+"""
+
+import re
+
+from .objects import at, is_deleting, is_finished, server_of
+
+LAST_TICK = 3
+
+
+class JobError(Exception):
+    pass
+
+
+def require(condition, message):
+    if not condition:
+        raise JobError(message)
+
+
+def pod_in(script):
+    return re.search(r"^pod='?([\w.-]+)", script, re.MULTILINE)[1]
+
+
+def store_size(cluster, script, tick=LAST_TICK):
+    name, size = re.search(r"zk set /zookeeper-operator/(\S+) CLUSTER_SIZE=(\d+)", script).groups()
+    return tick >= LAST_TICK and cluster.ensemble_of(f"{name}-0").store_size(int(size))
+
+
+def drain(cluster, script, tick):
+    bookkeeper, pod = cluster.bookkeeper, pod_in(script)
+    bookkeeper.make_read_only(pod)
+    require(tick < LAST_TICK or bookkeeper.recover(bookkeeper.ids_of(pod)), f"Cannot copy the ledgers of {pod}")
+    return True
+
+
+def decommission(cluster, script, tick):
+    bookkeeper, pod = cluster.bookkeeper, pod_in(script)
+    expected = int(re.search(r"Expected (\d) running", script)[1])
+    current = bookkeeper.ids_of(pod) & bookkeeper.running()
+    # Scripts without the variable delete_cookie check the registration only at their start, and always delete the cookie.
+    if tick == 1 or "\ndelete_cookie=" in script:
+        require(len(current) == expected, f"Expected {expected} running bookie(s) for {pod}")
+    if tick >= LAST_TICK:
+        previous = bookkeeper.ids_of(pod) - (current if expected else set())
+        require(bookkeeper.recover(previous), f"Cannot copy the ledgers of {pod}")
+        if "\ndelete_cookie=false" not in script:
+            bookkeeper.cookies -= previous
+    return True
+
+
+def restore(cluster, script, tick):
+    bookkeeper, pod = cluster.bookkeeper, pod_in(script)
+    if tick >= LAST_TICK:
+        require(bookkeeper.ids_of(pod) & bookkeeper.running(), f"{pod} is not running")
+        bookkeeper.read_only -= bookkeeper.ids_of(pod)
+    return True
+
+
+def await_replication(cluster, _script, _tick):
+    # Autorecovery ignores a bookie that is only stopped, as it does during lostBookieRecoveryDelay.
+    return cluster.bookkeeper.recover(cluster.bookkeeper.volumes.keys() - cluster.bookkeeper.intact())
+
+
+def check_replacement(cluster, script, _tick):
+    pod = pod_in(script)
+    if "ZooKeeper members" in script:
+        ensemble = cluster.ensemble_of(pod)
+        require(2 * len(ensemble.serving() - {pod}) > len(ensemble.members), "PVG1915: the other members have no quorum")
+        require(pod not in ensemble.serving() or "if ! true && serves" in script, f"{pod} is serving")
+    else:
+        own, running = cluster.bookkeeper.ids_of(pod), cluster.bookkeeper.running()
+        require(not own & running or "|| true; then break" in script, f"{pod} is running")
+        require(all(ledger & (running - own) for ledger in cluster.bookkeeper.ledgers if ledger & own), "PVG1915: no surviving replica")
+    return True
+
+
+EFFECTS = {"size": store_size, "drain": drain, "decommission": decommission, "retire": decommission, "recover": decommission, "restore": restore,
+           "copies": await_replication, "check": check_replacement}
+JOBS_WITHOUT_EFFECT = ("stream-check", "storage-check", "recovery-delay", "removal")
+
+
+def finish_job(cluster, job, error=None):
+    condition = {"type": "Failed" if error else "Complete", "status": "True", "lastTransitionTime": cluster.now()}
+    cluster.set_status(job, {"conditions": [condition], "ready": 0, "failed" if error else "succeeded": 1})
+    cluster.job_results[job.uid] = cluster.seconds, error or "Done"
+    cluster.log(f"Job/{job.name} " + (f"fails: {error}" if error else "completes"))
+    if not error:
+        cluster.completed_jobs.append(job.name)
+
+
+def run_job(cluster, job):
+    if is_finished(job):
+        if cluster.seconds - cluster.job_results[job.uid][0] >= job["spec"].get("ttlSecondsAfterFinished", float("inf")):
+            cluster.delete("Job", job.name)
+        return
+    if is_deleting(job) or job.name in cluster.rejected_pods:
+        return
+    ticks = cluster.job_ticks[job.uid] = cluster.job_ticks.get(job.uid, 0) + 1
+    job = cluster.set_status(job, {"active": 1, "ready": 1, "startTime": at(job, "status", "startTime") or cluster.now()})
+    # A working Job counts as a change, so that the cluster does not appear idle.
+    cluster.version += ticks < LAST_TICK
+    try:
+        require(not job.name.endswith(cluster.failing_jobs), "the last line of the log")
+        if not job.name.endswith(JOBS_WITHOUT_EFFECT):
+            script = job["spec"]["template"]["spec"]["containers"][0]["command"][-1]
+            if not EFFECTS[server_of(job)](cluster, script, ticks):
+                return
+        if ticks >= LAST_TICK:
+            finish_job(cluster, job)
+    except JobError as error:
+        finish_job(cluster, job, str(error))

@@ -1,0 +1,125 @@
+"""The cluster: an API server, its controllers and servers, and the requests that clients send."""
+
+from .api_server import ApiError, ApiServer, check_preconditions
+from .bookkeeper import BookKeeper
+from .garbage import collect_garbage
+from .jobs import run_job, store_size
+from .objects import at, has_condition, json_patched, ordinal, selects
+from .pods import start_pods, waiting_status
+from .workloads import run_workload, update_status
+from .zookeeper import Ensemble
+
+TICK_SECONDS = 10
+
+
+class Cluster(ApiServer):
+    """Time passes only in tick(). copy.deepcopy() takes a cheap snapshot."""
+
+    def __init__(self, nodes=None):
+        super().__init__()
+        self.nodes = nodes  # The labels of each node. With None, every pod gets a node of its own.
+        self.bookkeeper = BookKeeper(self)
+        self.ensembles = {}
+        self.templates = {}  # Pod templates, by revision.
+        self.mounts = {}  # PVC names, by pod UID.
+        self.job_ticks = {}
+        self.job_results = {}  # The finish time and the log, by Job UID.
+        self.completed_jobs = []
+        self.log = lambda line: None
+        # Tests set the remaining attributes to inject faults.
+        self.failed_pods = {}  # The time of recovery, by pod UID.
+        self.failing_jobs = ()  # Jobs whose names end with one of these fail.
+        self.rejected_pods = set()  # These pods, and the pods of these Jobs, are not created.
+        self.holds_pods = False  # No pod starts.
+        self.forbidden_kinds = ()  # These kinds cannot be listed.
+
+    def ensemble_of(self, pod_name):
+        name = pod_name.rpartition("-")[0]
+        return self.ensembles.setdefault(name, Ensemble(self, name))
+
+    def workloads(self):
+        return self.all("StatefulSet") + self.all("Deployment")
+
+    def pods_of(self, workload):
+        prefix, selector = workload.name + "-", workload["spec"].get("selector", {})
+        pods = [pod for (kind, name), pod in self.objects.items() if kind == "Pod" and name.removeprefix(prefix).isdigit()]
+        return sorted((pod for pod in pods if selects(selector, pod["metadata"].get("labels"))), key=lambda pod: ordinal(pod.name))
+
+    def fail_pod(self, name, seconds=float("inf")):
+        """Makes a pod crash until the time has passed or the pod is recreated."""
+        pod = self.require("Pod", name)
+        self.failed_pods[pod.uid] = self.seconds + seconds
+        self.set_status(pod, waiting_status(pod, "CrashLoopBackOff"))
+        self.refresh_statuses()
+
+    def refresh_statuses(self):
+        for workload in self.workloads():
+            if at(workload, "status", "observedGeneration") == workload["metadata"]["generation"]:
+                update_status(self, workload)
+
+    def tick(self, seconds=TICK_SECONDS):
+        """Moves every controller one step, and returns whether anything changed."""
+        version = self.version
+        self.seconds += seconds
+        collect_garbage(self)
+        self.failed_pods = {uid: end for uid, end in self.failed_pods.items() if end > self.seconds and uid in self.uids("Pod").values()}
+        started = start_pods(self)
+        for workload in self.workloads():
+            run_workload(self, workload, started)
+        self.bookkeeper.write_ledgers()
+        for job in self.all("Job"):
+            run_job(self, job)
+        return self.version != version
+
+    def settle(self):
+        for _ in range(500):
+            if not self.tick():
+                return
+        raise AssertionError("the controllers do not become idle")
+
+    def pause(self, seconds):
+        """Lets time pass while a client sleeps."""
+        self.tick(seconds)
+
+    def read(self, request):
+        """Answers a read of the action `next` with an object, a list or a Status."""
+        kind = request["kind"]
+        try:
+            if request.get("dryRun"):
+                return self.apply(request["dryRun"], "pravegagen", dry_run=True)
+            if request.get("name"):
+                return self.require(kind, request["name"])
+            if kind in self.forbidden_kinds:
+                raise ApiError(403, f"{kind.lower()}s is forbidden")
+        except ApiError as error:
+            return error.status()
+        items = self.all(kind)
+        if request.get("labelSelector"):
+            selector = {"matchLabels": dict(term.split("=") for term in request["labelSelector"].split(","))}
+            items = [obj for obj in items if selects(selector, obj["metadata"].get("labels"))]
+        return {"apiVersion": request["apiVersion"], "kind": kind + "List", "items": items}
+
+    def write(self, request):
+        """Performs a write of the action `next`. For kubectl, it also supports dryRun, JSON Patches and the verb `replace`."""
+        verb, body, dry_run = request["verb"], request.get("body"), request.get("dryRun", False)
+        kind, name = request["object"]["kind"], request["object"]["name"]
+        if verb == "apply":
+            return self.apply(body, request["fieldManager"], dry_run)
+        if verb == "replace":
+            return self.replace(body, dry_run)
+        live = self.require(kind, name)
+        if verb == "patch" and isinstance(body, list):
+            try:
+                return self.store(json_patched(live, body), dry_run)
+            except LookupError as error:
+                raise ApiError(422, f"the request is invalid: {error}") from error
+        if verb == "patch":
+            return self.patch(kind, name, body, dry_run)
+        if verb == "delete":
+            check_preconditions(live, request["object"])
+            self.delete(kind, name, request["propagationPolicy"], request.get("gracePeriodSeconds") == 0)
+        elif verb != "exec":
+            raise NotImplementedError(verb)
+        elif not has_condition(live, "Ready") or not store_size(self, request["command"][-1]):
+            raise ApiError(500, f"the command in pod {name} failed")
+        return live

@@ -1,0 +1,75 @@
+"""The scheduler and the kubelet."""
+
+from .objects import PVC, at, has_condition, is_deleting, merged, selects, server_of
+
+HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+def create_nodes(count, zones=("a", "b", "c")):
+    return {f"node-{i}": {HOSTNAME: f"node-{i}", ZONE: zones[i % len(zones)]} for i in range(count)}
+
+
+def waiting_status(pod, reason):
+    container = {"name": server_of(pod), "restartCount": 3 if reason == "CrashLoopBackOff" else 0, "state": {"waiting": {"reason": reason}}}
+    return {"phase": "Running" if container["restartCount"] else "Pending", "containerStatuses": [container],
+            "conditions": [{"type": "Ready", "status": "False", "reason": "ContainersNotReady"}]}
+
+
+def find_node(cluster, pod):
+    def affinity(one, kind):
+        return at(cluster.templates.get(one.revision), "spec", "affinity", kind, REQUIRED)
+
+    if cluster.nodes is None:
+        return f"node-of-{pod.name}"
+    taken = set()
+    for other in cluster.all("Pod"):
+        node = cluster.nodes.get(other["spec"].get("nodeName"))
+        # Required anti-affinity is symmetric: the rules of the running pods also apply to the new pod.
+        for owner, subject in ((pod, other), (other, pod)) if node else ():
+            for term in affinity(owner, "podAntiAffinity") or ():
+                if selects(term["labelSelector"], subject["metadata"].get("labels")):
+                    taken.add((term["topologyKey"], node[term["topologyKey"]]))
+    terms = at(affinity(pod, "nodeAffinity"), "nodeSelectorTerms") or [{}]
+    return next((name for name, labels in cluster.nodes.items() if taken.isdisjoint(labels.items()) and any(selects(t, labels) for t in terms)), None)
+
+
+def schedule(cluster, pod):
+    claims = [cluster.get(PVC, name) for name in cluster.mounts.get(pod.uid, ())]
+    if all(claim and not is_deleting(claim) for claim in claims) and (node := find_node(cluster, pod)):
+        cluster.commit(merged(pod, {"spec": {"nodeName": node}, "status": waiting_status(pod, "ContainerCreating")}))
+    else:
+        condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "no node is available"}
+        cluster.set_status(pod, {"phase": "Pending", "conditions": [condition]})
+
+
+def start(cluster, pod):
+    """Starts the server of a pod. Returns the reason if it cannot start."""
+    if any("missing" in container["image"] for container in pod["spec"]["containers"]):
+        return "ImagePullBackOff"
+    claims = [cluster.get(PVC, name) for name in cluster.mounts.get(pod.uid, ())]
+    if cluster.holds_pods or any(at(claim, "status", "phase") != "Bound" for claim in claims):
+        return "ContainerCreating"
+    if pod.uid in cluster.failed_pods:
+        return "CrashLoopBackOff"
+    if server_of(pod) == "bookie" and not cluster.bookkeeper.start(pod, claims):
+        return "CrashLoopBackOff"
+    if server_of(pod) == "zookeeper" and not cluster.ensemble_of(pod.name).join(pod):
+        return "CrashLoopBackOff"
+    return None
+
+
+def start_pods(cluster):
+    """Returns the names of the pods that have become ready."""
+    started = set()
+    for pod in cluster.all("Pod"):
+        if has_condition(pod, "Ready") or is_deleting(pod):
+            continue
+        if "nodeName" not in pod["spec"]:
+            schedule(cluster, pod)
+        elif reason := start(cluster, pod):
+            cluster.set_status(pod, waiting_status(pod, reason))
+        else:
+            cluster.set_status(pod, {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
+            started.add(pod.name)
+    return started
