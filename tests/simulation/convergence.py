@@ -92,6 +92,7 @@ def lasting_cause(world, outcome):
     bookkeeper = world.cluster.bookkeeper
     desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
     obtainable = bookkeeper.running() | {bookie for bookie in bookkeeper.intact() if pod_of(bookie) in desired}
-    if "Job/" in outcome.message and any(not ledger & obtainable and set(map(pod_of, ledger)) & world.stopped_by_others for ledger in bookkeeper.ledgers):
+    is_stranded = any(not ledger & obtainable and set(map(pod_of, ledger)) & world.stopped_by_others for ledger in bookkeeper.ledgers)
+    if is_stranded and "Job/" in outcome.message:
         return "someone stopped the only bookies that store a ledger"
     return None

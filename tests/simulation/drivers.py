@@ -65,7 +65,8 @@ class Next(Driver):
 
     def call(self, world, inputs, **options):
         world.is_reading = False
-        return self.library.call_with_reads(world, self.name, inputs, world.memory, world.known_reads, namespace="default", now=world.now(), **options)
+        return self.library.call_with_reads(world, self.name, inputs, world.memory, world.known_reads, namespace="default", now=world.now(),
+                                            **options)
 
     def perform(self, world, step, progress_key):
         """Returns the error of a failed write, after which the previous progress stays."""

@@ -36,8 +36,8 @@ def disruption(world, state, old, new):
     # The budgets of the installation apply, because a scale-down to one pod can remove a budget before it removes the pods.
     for budget in (obj["spec"] for (kind, _), obj in world.installed.items() if kind == "PodDisruptionBudget"):
         if selects(budget["selector"], pods[0]["metadata"]["labels"]):
-            peers = [name for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"]) for name in pod_names(one)]
-            down = [name for name in peers if not is_ready(state.get(("Pod", name)))]
+            peers = [one for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"])]
+            down = [name for one in peers for name in pod_names(one) if not is_ready(state.get(("Pod", name)))]
             if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
                 return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
     if server_of(pods[0]) == "zookeeper":
@@ -58,6 +58,11 @@ def deletion_of_used_claim(world, state, old, new):
 
 def check_write(world, seen, actual, old, new):
     """A write is a fault only if it is harmful both in the state of the executor's last reads and in the actual state."""
+    if old is None:
+        if new["kind"] != "StatefulSet" or not (orphans := world.cluster.pods_of(new)):
+            return
+        # A new StatefulSet adopts these pods, and removes those that exceed its replica count.
+        old = Stored(new, spec={**new["spec"], "replicas": ordinal(orphans[-1].name) + 1})
     if old.uid in world.foreign:
         raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
     for invariant, harm in ((1, deletion_of_used_claim), (2, disruption)):

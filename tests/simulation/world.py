@@ -163,8 +163,7 @@ class World:
         new = None if request["verb"] == "delete" and request["propagationPolicy"] != "Orphan" else result
         self.writes.append(describe(request, old, new))
         self.log(self.writes[-1])
-        if old:
-            safety.check_write(self, self.seen, actual, old, new)
+        safety.check_write(self, self.seen, actual, old, new)
         # The executor knows the result of its own write.
         self.seen.pop(key, None)
         self.seen.update({key: self.cluster.objects[key]} if key in self.cluster.objects else {})

@@ -51,7 +51,7 @@ def with_defaults(obj):
     if "stringData" in obj:
         return merged(obj, {"stringData": None, "data": {key: base64.b64encode(text.encode()).decode() for key, text in obj["stringData"].items()}})
     if obj["kind"] in ("StatefulSet", "Deployment"):
-        return {**obj, "spec": {"replicas": 1, **obj["spec"]}}
+        return {"status": {"replicas": 0}, **obj, "spec": {"replicas": 1, **obj["spec"]}}
     if obj["kind"] == PVC:
         return {**obj, "status": {"phase": at(obj, "status", "phase") or "Bound", "capacity": obj["spec"]["resources"]["requests"]}}
     if obj["kind"] == "Service":

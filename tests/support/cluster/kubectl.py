@@ -10,8 +10,8 @@ from .jsonpath import expand
 from .objects import PVC, at, has_condition, json_patched, merged, to_json
 
 KINDS = ("StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "ServiceAccount", PVC, "Job", "Pod", "Secret", "Event", "Role",
-         "RoleBinding", "ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "HorizontalPodAutoscaler", "PodMonitor", "PrometheusRule", "Certificate",
-         "Issuer", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster")
+         "RoleBinding", "ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "HorizontalPodAutoscaler", "PodMonitor", "PrometheusRule",
+         "Certificate", "Issuer", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster")
 TYPES = {kind.lower() + ending: kind for kind in KINDS for ending in ("", "s")} | {
     "sts": "StatefulSet", "deploy": "Deployment", "svc": "Service", "cm": "ConfigMap", "pdb": "PodDisruptionBudget", "sa": "ServiceAccount",
     "pvc": PVC, "netpol": "NetworkPolicy", "networkpolicies": "NetworkPolicy", "hpa": "HorizontalPodAutoscaler"}
@@ -204,7 +204,8 @@ class Call:
         if "raw" in self.flags:
             *_, self.namespace, plural, name = self.flags["raw"].split("/")
             options = json.loads(self.command.stdin)
-            return to_json(self.send("delete", kind_of(plural), name, options.get("preconditions"), gracePeriodSeconds=options.get("gracePeriodSeconds"),
+            return to_json(self.send("delete", kind_of(plural), name, options.get("preconditions"),
+                                     gracePeriodSeconds=options.get("gracePeriodSeconds"),
                                      propagationPolicy=options.get("propagationPolicy", "Background")))
         deleted = []
         for kind, given in self.targets():

@@ -16,7 +16,8 @@ class Library(subprocess.Popen):
         super().__init__([driver], stdin=subprocess.PIPE, stdout=subprocess.PIPE, pipesize=1 << 20)
 
     def call(self, action, inputs, live, **options):
-        texts = {"inputs": {f"input-{i}": text.encode() for i, text in enumerate(inputs)}, "live": {name: text.encode() for name, text in live.items()}}
+        texts = {"inputs": {f"input-{i}": text.encode() for i, text in enumerate(inputs)},
+                 "live": {name: text.encode() for name, text in live.items()}}
         head = {field: [{"name": name, "size": len(text)} for name, text in named.items()] for field, named in texts.items() if named}
         request = b"".join([json.dumps({"action": action, "options": options, **head}).encode(), b"\n", *texts["inputs"].values(),
                             *texts["live"].values()])
