@@ -81,17 +81,4 @@ std::vector<CelRule> server_rules(const KnownKind& known) {
   return {};
 }
 
-void for_each_rule(const Program& program, const std::vector<Source>& sources,
-                   const std::function<void(const Diagnostics& found, const ServerCheck* server)>& action) {
-  for_resources(program, [&]<typename Spec>(const Resource<Spec>& resource) {
-    const Document& document = *resource.document;
-    for_rules<Spec>(Mode::hardened, [&](const rules::Rule<Spec>& rule) {
-      Diagnostics found;
-      DecodeContext context(document, sources[document.source], Mode::hardened, UnknownFields::error, found);
-      rule.check(resource, context);
-      action(found, rule.server);
-    });
-  });
-}
-
 }  // namespace pvg

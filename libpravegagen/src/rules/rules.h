@@ -3,7 +3,6 @@
 // user wrote it, before defaulting. Rules between resources are elsewhere.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include "program/kinds.h"
@@ -27,10 +26,5 @@ void check_rules(const Program& program, const std::vector<Source>& sources, Mod
 
 // What the rules of a kind come to on a server, in the order of the lists, each once. Empty for what is no resource.
 [[nodiscard]] std::vector<CelRule> server_rules(const KnownKind& known);
-
-// Runs every rule of hardened mode on its own and calls the action with what it found and whether a server checks that, or
-// why not: for the test that every rule says so.
-void for_each_rule(const Program& program, const std::vector<Source>& sources,
-                   const std::function<void(const Diagnostics& found, const ServerCheck* server)>& action);
 
 }  // namespace pvg

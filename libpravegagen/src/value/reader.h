@@ -25,7 +25,4 @@ struct ReadLimits {
 void read_documents(const Source& source, std::uint32_t source_index, std::vector<Document>& documents, Diagnostics& diagnostics,
                     const ReadLimits& limits = {});
 
-// The value of a plain (unquoted) YAML scalar as Go's reader resolves it, with an empty span.
-[[nodiscard]] Value resolve_plain_scalar(std::string_view text);
-
 }  // namespace pvg

@@ -360,6 +360,4 @@ std::optional<std::string> to_key(Scalar&& scalar) {
   return std::nullopt;
 }
 
-Value resolve_plain_scalar(std::string_view text) { return to_value(resolve_plain(text)); }
-
 }  // namespace pvg

@@ -7,6 +7,7 @@
 
 #include "../program/program_test_support.h"
 #include "in_project.h"
+#include "rules/rule_tools.h"
 #include "rules/rules.h"
 #include "value/json_writer.h"
 #include "value/sink.h"
@@ -127,6 +128,18 @@ std::string file_text(const std::filesystem::path& path) {
   return text.str();
 }
 
+#define PVG_RULE(name, modes, server) {rules::name, rules::Modes::modes, server},
+constexpr rules::Rule<PravegaClusterSpec> kPravegaRules[] = {
+#include "rules/pravega.def"
+};
+constexpr rules::Rule<BookkeeperClusterSpec> kBookkeeperRules[] = {
+#include "rules/bookkeeper.def"
+};
+constexpr rules::Rule<ZookeeperClusterSpec> kZookeeperRules[] = {
+#include "rules/zookeeper.def"
+};
+#undef PVG_RULE
+
 // A rule that found an error in any golden input says what a server does about it.
 TEST(CustomResourceDefinitions, EveryRuleWithErrorsIsOneOfTheServerOrSaysWhyNot) {
   int errors = 0;
@@ -135,11 +148,20 @@ TEST(CustomResourceDefinitions, EveryRuleWithErrorsIsOneOfTheServerOrSaysWhyNot)
     if (entry.path().filename() != "input.yaml" || entry.file_size() > 100000) continue;
     test::Decoding run;
     test::read(run, {file_text(entry.path())}, Mode::hardened);
-    for_each_rule(run.program, run.sources, [&](const Diagnostics& found, const ServerCheck* server) {
-      if (!found.has_errors()) return;
-      ++errors;
-      if (server == nullptr || (server->rules.empty() && server->why_not.empty())) silent.insert(entry.path().string());
-    });
+    const auto check = [&](const auto& resource, const auto& all_rules) {
+      for (const auto& rule : all_rules) {
+        if (rule.modes == rules::Modes::operators || rule.modes == rules::Modes::admission) continue;
+        Diagnostics found;
+        DecodeContext context(*resource.document, run.sources[resource.document->source], Mode::hardened, UnknownFields::error, found);
+        rule.check(resource, context);
+        if (!found.has_errors()) continue;
+        ++errors;
+        if (rule.server == nullptr || (rule.server->rules.empty() && rule.server->why_not.empty())) silent.insert(entry.path().string());
+      }
+    };
+    for (const auto& resource : run.program.pravega) check(resource, kPravegaRules);
+    for (const auto& resource : run.program.bookkeeper) check(resource, kBookkeeperRules);
+    for (const auto& resource : run.program.zookeeper) check(resource, kZookeeperRules);
   }
   EXPECT_GT(errors, 20);
   EXPECT_TRUE(silent.empty()) << *silent.begin();

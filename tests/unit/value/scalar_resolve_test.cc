@@ -21,6 +21,8 @@ std::string text_of(const Value& value) {
   }
 }
 
+Value resolve_plain_scalar(std::string_view text) { return to_value(resolve_plain(text)); }
+
 std::string plain(std::string_view text) { return text_of(resolve_plain_scalar(text)); }
 
 std::string tagged(std::string_view tag, std::string_view text) {
