@@ -47,6 +47,28 @@ type Read struct {
 	Namespace     string // empty for a cluster-scoped kind; for other kinds, see Loop and Reconciler
 	Name          string // empty for a list
 	LabelSelector string // restricts a list; can be empty
+	// If DryRun is set, send it to the named object as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen, and
+	// return the response. This validates a replacement before the old object is deleted. A Client that ignores it skips the validation.
+	DryRun JSONText `json:",omitempty"`
+}
+
+// JSONText is encoded JSON. Unlike json.RawMessage it is comparable, so a [Read] can be a map key.
+type JSONText string
+
+// UnmarshalJSON stores the data without decoding it.
+func (t *JSONText) UnmarshalJSON(data []byte) error {
+	if string(data) != "null" {
+		*t = JSONText(data)
+	}
+	return nil
+}
+
+// MarshalJSON returns the text, or null if it is empty.
+func (t JSONText) MarshalJSON() ([]byte, error) {
+	if t == "" {
+		return []byte("null"), nil
+	}
+	return []byte(t), nil
 }
 
 // Verb identifies what a Write does.
@@ -124,9 +146,15 @@ type Loop struct {
 	Client  Client
 	Inputs  []Input // the custom resources; they can change between steps
 	Options Options
+	Now     func() time.Time // the clock for timeouts and periodic checks; the default is time.Now
 
 	progress string // lets the library continue a plan without repeating its checks
+	origin   string
 }
+
+// Origin returns the latest Result.Origin, or an empty string if the Loop has not read the cluster yet. If it is "upstream" or "operator",
+// an operator manages the cluster and can undo the changes. To check this before any write, call [Loop.Preview] first.
+func (l *Loop) Origin() string { return l.origin }
 
 // Preview reads the cluster and returns the next step without performing it.
 func (l *Loop) Preview(ctx context.Context) (*Result, error) {
@@ -148,7 +176,8 @@ func (l *Loop) Step(ctx context.Context) (*Result, error) {
 }
 
 // Run performs steps until the cluster matches the input. It pauses for the interval after a wait, and after a write that conflicts
-// with a concurrent change. It returns a [*BlockedError] if manual action is required. Use the context to set a timeout.
+// with a concurrent change. It returns a [*BlockedError] if manual action is required, or if a wait makes no progress for 30 minutes.
+// Use the context to limit the total time.
 func (l *Loop) Run(ctx context.Context, interval time.Duration) error {
 	for {
 		result, err := l.Step(ctx)
@@ -173,7 +202,12 @@ func (l *Loop) Run(ctx context.Context, interval time.Duration) error {
 }
 
 func (l *Loop) next(ctx context.Context) (result *Result, progress string, err error) {
+	now := time.Now
+	if l.Now != nil {
+		now = l.Now
+	}
 	request := l.Options.request(Request{Action: "next", Inputs: l.Inputs}, FormatJSON)
+	request.Options["now"] = now().UTC().Format(time.RFC3339)
 	if l.progress != "" {
 		request.Live = []Input{{Name: "progress", Data: []byte(l.progress)}}
 	}
@@ -183,6 +217,9 @@ func (l *Loop) next(ctx context.Context) (result *Result, progress string, err e
 	}
 	if step.Warnings, err = callWithReads(ctx, l.Client, request, &step); err != nil {
 		return nil, "", err
+	}
+	if step.Origin != "" {
+		l.origin = step.Origin
 	}
 	return &step.Result, step.Progress, nil
 }

@@ -114,12 +114,14 @@ func (e *BlockedError) Error() string {
 // is derived from the live objects, even after an interrupted step. Call Next again after each step, and whenever a wait is not yet
 // complete.
 //
-// Prefer a [Loop], which also selects the objects to read and evaluates the waits.
+// Deprecated: Use a [Loop], which also selects the objects to read, checks preconditions, evaluates the waits and reports failed Jobs.
 func Next(live, inputs []Input, options Options) (Step, error) {
 	return NextContext(context.Background(), live, inputs, options)
 }
 
 // NextContext is like [Next], but returns ctx.Err() as soon as the context ends.
+//
+// Deprecated: Use a [Loop].
 func NextContext(ctx context.Context, live, inputs []Input, options Options) (Step, error) {
 	state := StateLive
 	if len(live) == 0 {

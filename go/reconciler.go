@@ -23,9 +23,10 @@ type Reconciler struct {
 // Outcome is one step for a group of linked custom resources.
 type Outcome struct {
 	Result
-	ID     string  // identifies the group
-	Events []Event // Events for the caller to record; empty if Err is set
-	Err    error   `json:"-"` // the write that failed; the remaining writes of this step were skipped
+	ID      string  // identifies the group
+	Stalled bool    // a resource of the group has the condition Stalled, whatever the Phase
+	Events  []Event // Events for the caller to record; empty if Err is set
+	Err     error   `json:"-"` // the write that failed; the remaining writes of this step were skipped
 }
 
 // Event is a Kubernetes Event about a custom resource.

@@ -72,9 +72,17 @@ func send(ctx context.Context, request *rest.Request) ([]byte, error) {
 }
 
 func (c *apiClient) Read(ctx context.Context, read pravegagen.Read) ([]byte, error) {
-	request, err := c.request(http.MethodGet, pravegagen.Reference{APIVersion: read.APIVersion, Kind: read.Kind, Namespace: read.Namespace, Name: read.Name})
+	method := http.MethodGet
+	if read.DryRun != "" {
+		method = http.MethodPatch
+	}
+	request, err := c.request(method, pravegagen.Reference{APIVersion: read.APIVersion, Kind: read.Kind, Namespace: read.Namespace, Name: read.Name})
 	if err != nil {
 		return nil, err
+	}
+	if read.DryRun != "" {
+		request.SetHeader("Content-Type", string(types.ApplyPatchType)).Param("dryRun", metav1.DryRunAll).Param("force", "true").
+			Param("fieldManager", "pravegagen").Body([]byte(read.DryRun))
 	}
 	if read.LabelSelector != "" {
 		request.Param("labelSelector", read.LabelSelector)

@@ -37,7 +37,7 @@ var (
 		Name: "pravegagen_operator_writes_total", Help: "Number of writes to the API server, without Events and the Lease.",
 	}, []string{"verb", "result"})
 	groupCount = promauto.With(metrics.Registry).NewGaugeVec(prometheus.GaugeOpts{
-		Name: "pravegagen_operator_groups", Help: "Number of groups of linked custom resources, by the phase of their last step.",
+		Name: "pravegagen_operator_groups", Help: "Number of groups of linked custom resources, by the phase of their last step. A stalled group counts as blocked.",
 	}, []string{"namespace", "phase"})
 )
 
@@ -92,7 +92,7 @@ func (o *operator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 	var retry time.Duration
 	groupCount.DeletePartialMatch(prometheus.Labels{"namespace": namespace})
 	for _, outcome := range outcomes {
-		groupCount.WithLabelValues(namespace, string(outcome.Phase)).Inc()
+		groupCount.WithLabelValues(namespace, string(reportedPhase(outcome))).Inc()
 		delay := delays[outcome.Phase]
 		if outcome.Err != nil {
 			log.Error(outcome.Err, "A write failed and will be retried", "group", outcome.ID)
@@ -116,6 +116,14 @@ func (o *operator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 		o.backoff.Forget(request)
 	}
 	return result, nil
+}
+
+// reportedPhase counts a stalled group as blocked, because it needs attention although the operator keeps trying.
+func reportedPhase(outcome pravegagen.Outcome) pravegagen.Phase {
+	if outcome.Stalled {
+		return pravegagen.PhaseBlocked
+	}
+	return outcome.Phase
 }
 
 // record names the Event after its content, so that a repeated Event updates the existing one, even after a restart.
@@ -144,7 +152,7 @@ type namespaceClient struct {
 }
 
 func (c namespaceClient) Read(ctx context.Context, read pravegagen.Read) ([]byte, error) {
-	if read.Namespace == c.namespace {
+	if read.Namespace == c.namespace && read.DryRun == "" {
 		if err := c.operator.watches.subscribe(ctx, read); err != nil {
 			return nil, err
 		}

@@ -2,6 +2,7 @@ package pravegagen_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"reflect"
 	"strings"
@@ -106,5 +107,30 @@ func TestReconcilerReportsAFailedWriteInTheStatus(t *testing.T) {
 	}
 	if !strings.Contains(status, "exceeded quota") {
 		t.Errorf("the status does not name the failure: %s", status)
+	}
+}
+
+func TestLoopSuppliesTheTimeAndReportsTheOrigin(t *testing.T) {
+	fixed := func() time.Time { return time.Date(2020, 1, 2, 4, 4, 5, 0, time.FixedZone("", 3600)) }
+	for want, now := range map[string]func() time.Time{"lastTransitionTime": nil, "2020-01-02T03:04:05Z": fixed} {
+		loop := pravegagen.Loop{Client: &scriptedClient{}, Inputs: inputs(zk), Now: now}
+		result, err := loop.Preview(context.Background())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if status := string(result.Statuses[0].Status); !strings.Contains(status, want) || loop.Origin() != "none" {
+			t.Errorf("origin %q, status %s; want none and %s", loop.Origin(), status, want)
+		}
+	}
+}
+
+func TestReadKeepsTheManifestOfADryRun(t *testing.T) {
+	var read, decoded pravegagen.Read
+	if err := json.Unmarshal([]byte(`{"dryRun":{"kind":"Service"}}`), &read); err != nil || read.DryRun != `{"kind":"Service"}` {
+		t.Fatalf("%+v, %v", read, err)
+	}
+	data, err := json.Marshal(read)
+	if err != nil || json.Unmarshal(data, &decoded) != nil || decoded != read {
+		t.Errorf("%s, %v", data, err)
 	}
 }

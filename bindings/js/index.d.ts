@@ -145,7 +145,7 @@ export class OutOfMemory extends RangeError {}
 
 /** The connection of a Loop to the Kubernetes API server. */
 export interface Client {
-  /** Gets or lists objects from the API server, never from a cache. Returns the response as JSON text or as an object. */
+  /** Gets or lists objects from the API server, never from a cache. Returns the response as JSON text or as an object. See also `Read.dryRun`. */
   read(read: Read): Promise<string | Uint8Array | object> | string | Uint8Array | object;
   /** Performs one write, and throws if the write fails. Deleting a missing object is not a failure. */
   write(write: Write): unknown;
@@ -161,6 +161,7 @@ export class ApiError extends Error {
 /**
  * Updates a cluster to match a set of custom resources. The library selects the objects to read, detects a first installation, and
  * evaluates every wait. An interrupted update is safe: a new Loop continues from the live objects. Await each call before the next one.
+ * Timeouts use the system clock, unless you pass the option `now`.
  */
 export class Loop {
   constructor(pravegagen: Call, client: Client);

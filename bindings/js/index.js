@@ -199,8 +199,9 @@ export class Loop {
     const resources = texts(inputs).map(({ name, bytes }) => ({ name, text: bytes }));
     /** @type {import("./index.d.ts").Input[]} */
     const live = this.#progress ? [{ name: "progress", text: this.#progress }] : [];
+    const now = options.now ?? `${new Date().toISOString().slice(0, 19)}Z`;
     for (;;) {
-      const { text } = this.#call("next", { inputs: resources, live, options: { ...options, output: "json" } });
+      const { text } = this.#call("next", { inputs: resources, live, options: { ...options, now, output: "json" } });
       /** @type {import("./index.d.ts").Step} */
       const step = JSON.parse(text);
       if (step.state !== "read") return step;

@@ -86,6 +86,12 @@ test("a loop installs a cluster, waits for it and finishes", async () => {
   assert.equal((await loop.step(zk, { set: ["ZookeeperCluster.spec.replicas=1"] })).state, "blocked");
 });
 
+test("a loop supplies the time unless the caller does", async () => {
+  const loop = new Loop(pravegagen, emptyCluster());
+  assert.match(JSON.stringify((await loop.preview(zk)).statuses), /lastTransitionTime/);
+  assert.match(JSON.stringify((await loop.preview(zk, { now: "2020-01-02T03:04:05Z" })).statuses), /2020-01-02T03:04:05Z/);
+});
+
 test("a loop repeats a failed write, and does not treat a failed read as an empty cluster", async () => {
   const attempts = [];
   const loop = new Loop(pravegagen, { ...emptyCluster(), write: (write) => Promise.reject(new Error(`attempt ${attempts.push(write)}`)) });

@@ -295,6 +295,8 @@ export interface Step {
   state: "read" | "write" | "wait" | "done" | "blocked";
   /** The program that created the running workloads. operator is an operator built on pravegagen. */
   origin?: "none" | "pravegagen" | "operator" | "upstream";
+  /** Only from reconcile: a resource of the group has the condition Stalled, whatever the state. */
+  stalled?: boolean;
   /** The title of the current stage. */
   title?: string;
   risk?: "none" | "rolling" | "disruptive" | "irreversible" | "data loss" | "forbidden";
@@ -323,6 +325,8 @@ export interface Read {
   namespace?: string;
   name?: string;
   labelSelector?: string;
+  /** A manifest to validate. Send it as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen. */
+  dryRun?: Record<string, unknown>;
 }
 
 /** A request that changes one object. */

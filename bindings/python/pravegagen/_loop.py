@@ -1,6 +1,7 @@
 """Updates a cluster step by step. The library makes every decision, and the caller's functions talk to the API server."""
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Callable, cast
 
@@ -25,9 +26,10 @@ class Loop:
     """Updates a cluster to match a set of custom resources.
 
     The library selects the objects to read, detects a first installation, and evaluates every wait. An interrupted update is safe: a new
-    Loop continues from the live objects. Use a Loop from one thread at a time.
+    Loop continues from the live objects. Use a Loop from one thread at a time. Timeouts use the system clock, unless you pass ``now``.
 
     :param read: Gets or lists objects from the API server, never from a cache. It returns the response as JSON text or as a mapping.
+        If the request has ``dryRun``, it sends that manifest as a server-side dry run instead.
     :param write: Performs one write, and raises an exception if the write fails. Deleting a missing object is not a failure.
     """
 
@@ -39,6 +41,7 @@ class Loop:
         """Read the cluster and return the next step without performing it."""
         resources = [Input(name, text) for name, text in _texts(inputs)]
         given = _reusable(options)
+        given["now"] = given.get("now") or time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         live = [Input("progress", self._progress)] if self._progress else []
         while True:
             step = cast("Step", call("next", resources, live=live, **given).json())

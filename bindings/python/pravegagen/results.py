@@ -261,6 +261,7 @@ class Step(Record):
 
     state: Literal["read", "write", "wait", "done", "blocked"]  #: read: answer the reads. write: perform the writes. wait: ask again later. done: the cluster matches the input. blocked: a user must act.
     origin: Optional[Literal["none", "pravegagen", "operator", "upstream"]]  #: The program that created the running workloads. operator is an operator built on pravegagen.
+    stalled: Optional[bool]  #: Only from reconcile: a resource of the group has the condition Stalled, whatever the state.
     title: Optional[str]  #: The title of the current stage.
     risk: Optional[Literal["none", "rolling", "disruptive", "irreversible", "data loss", "forbidden"]]
     message: Optional[str]  #: The current action, what a wait is missing, or why the step is blocked.
@@ -283,6 +284,7 @@ class Read(Record):
     namespace: Optional[str]
     name: Optional[str]
     labelSelector: Optional[str]
+    dryRun: Optional[dict[str, Any]]  #: A manifest to validate. Send it as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen.
 
 
 class Write(Record):
