@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/plugin_completion.h"
@@ -63,8 +64,10 @@ int usage_error(std::string_view message, std::string_view command) {
 
 int run_command(const Command& command, const std::vector<std::string>& words) {
   const auto body = [&] {
-    const Arguments arguments = parse_arguments(command, words);
-    return arguments.has("help") ? print(command_help(command)) : command.run(arguments);
+    Arguments arguments = parse_arguments(command, words);
+    if (arguments.has("help")) return print(command_help(command));
+    const int code = expand_image_lock(arguments);
+    return code == kSuccess ? command.run(arguments) : code;
   };
   return exit_code_of(body, [&](const std::exception& problem) -> std::optional<int> {
     if (dynamic_cast<const UsageError*>(&problem) != nullptr) return usage_error(problem.what(), command.name);

@@ -164,7 +164,6 @@ int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);
   pravegagen::Options options = compile_options(arguments);
-  if (const ExitCode code = add_image_lock(arguments, options); code != kSuccess) return code;
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   try {

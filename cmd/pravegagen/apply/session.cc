@@ -48,37 +48,25 @@ void raise_caught_signal() {
 }
 
 Session::Session(const Arguments& arguments, Display& display)
-    : display_(display), context_(arguments.value("context")), timeout_(duration_option(arguments, "timeout")) {
-  for (const std::string name : {"kubeconfig", "context"}) {
-    if (!arguments.has(name)) continue;
-    // kubectl treats an empty value, such as an unset shell variable, as the default cluster.
-    if (arguments.value(name).empty()) throw UsageError("--" + name + " must not be empty");
-    flags_.push_back("--" + name + "=" + std::string(arguments.value(name)));
-  }
+    : display_(display), connection_(arguments), timeout_(duration_option(arguments, "timeout")) {
   restart_timeout();
 }
 
 std::string Session::open() {
-  const Reply reply = call({}, {"config", "view", "--minify", "-o", "json"}, {}, kCallLimit);
+  const Reply reply = call({}, Connection::context_query(), {}, kCallLimit);
   if (reply.failure) {
     // In a pod, kubectl needs no kubeconfig: it uses the pod's ServiceAccount and namespace.
-    if (flags_.empty() && !reply.errors.empty() && std::getenv("KUBERNETES_SERVICE_HOST") != nullptr) return "the in-cluster configuration";
+    if (connection_.flags().empty() && !reply.errors.empty() && std::getenv("KUBERNETES_SERVICE_HOST") != nullptr)
+      return "the in-cluster configuration";
     print_messages(reply.errors);
     throw Stopped(kCannotReadOrWrite,
                   reply.errors.empty()
                       ? *reply.failure
                       : "cannot determine the kubectl context; check your kubeconfig file, or pass --kubeconfig and --context");
   }
-  const pvg::Value config = parse_json(reply.output);
-  for (const pvg::Value& context : items(at(config, "contexts"))) {
-    if (context_.empty()) flags_.push_back("--context=" + std::string(context.text_at("name")));
-    context_ = context.text_at("name");
-    default_namespace_ = at(context, "context").text_at("namespace");
-  }
-  if (default_namespace_.empty()) default_namespace_ = "default";
-  std::string out = "context " + context_;
-  for (const pvg::Value& cluster : items(at(config, "clusters"))) out.append(", server ").append(at(cluster, "cluster").text_at("server"));
-  return out;
+  if (!connection_.pin(reply.output)) throw Stopped(kCannotReadOrWrite, "cannot find a context in the output of 'kubectl config view'");
+  default_namespace_ = connection_.default_namespace().empty() ? "default" : connection_.default_namespace();
+  return connection_.description();
 }
 
 Failure Session::run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output) {
@@ -158,10 +146,6 @@ Session::Reply Session::call(std::string_view namespace_, Words words, std::stri
                              bool captures_errors) {
   stop_if_required();
   if (namespace_.empty()) namespace_ = default_namespace_;
-  Words flags = flags_;
-  if (!namespace_.empty()) flags.insert(flags.end(), {"-n", std::string(namespace_)});
-  // Everything after the "--" of exec belongs to the command in the container.
-  words.insert(std::ranges::find(words, "--"), flags.begin(), flags.end());
   Reply reply;
   const Clock::time_point start = Clock::now();
   KubectlCall kubectl{std::move(words), [&](std::string_view bytes) { reply.output += bytes; }};
@@ -171,7 +155,7 @@ Session::Reply Session::call(std::string_view namespace_, Words words, std::stri
     display_.redraw();
     return !must_stop() && (!limit || Clock::now() - start < *limit);
   };
-  reply.failure = run_kubectl(std::move(kubectl));
+  reply.failure = connection_.run(namespace_, std::move(kubectl));
   if (reply.failure) stop_if_required();
   return reply;
 }

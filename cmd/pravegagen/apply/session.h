@@ -11,8 +11,8 @@
 
 #include "apply/display.h"
 #include "cli/command.h"
+#include "io/connection.h"
 #include "io/files.h"
-#include "io/kubectl.h"
 #include "value/value.h"
 
 namespace cli {
@@ -83,8 +83,7 @@ class Session {
   void stop_if_required() const;
 
   Display& display_;
-  Words flags_;
-  std::string context_;
+  Connection connection_;
   std::string default_namespace_;
   std::chrono::seconds timeout_;
   Clock::time_point deadline_;

@@ -60,7 +60,7 @@ pravegagen::Options compile_options(const Arguments& arguments) {
   return options;
 }
 
-ExitCode add_image_lock(const Arguments& arguments, pravegagen::Options& options) {
+ExitCode expand_image_lock(Arguments& arguments) {
   if (!arguments.has("image-lock")) return kSuccess;
   const std::string path(arguments.value("image-lock"));
   std::string text;
@@ -84,7 +84,9 @@ ExitCode add_image_lock(const Arguments& arguments, pravegagen::Options& options
                      "hexadecimal digits, got '" + line + "'\n");
       code = kInvalidInput;
     }
-    options.settings.push_back("RenderConfig.spec.images.digests[\"" + image + "\"]=" + pvg::capi::yaml_quoted(digest));
+    const std::string setting = "RenderConfig.spec.images.digests[\"" + image + "\"]=" + pvg::capi::yaml_quoted(digest);
+    arguments.lists["set"].push_back(setting);
+    if (arguments.has("old")) arguments.lists["old-set"].push_back(setting);
   }
   return code;
 }

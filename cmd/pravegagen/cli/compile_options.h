@@ -10,9 +10,9 @@ namespace cli {
 // Throws UsageError. The arguments must outlive the options.
 [[nodiscard]] pravegagen::Options compile_options(const Arguments& arguments);
 
-// Adds the digests of the file that --image-lock names, a line "IMAGE sha256:DIGEST" for each. Says what is wrong with it, and gives
-// the exit code for that.
-[[nodiscard]] ExitCode add_image_lock(const Arguments& arguments, pravegagen::Options& options);
+// Reads the file of --image-lock and adds its digests as settings, for both sides of a comparison with --old. Prints any errors and returns
+// their exit code. It is called once, before the command runs, because the file can be a pipe.
+[[nodiscard]] ExitCode expand_image_lock(Arguments& arguments);
 
 // Returns the format that --output selects for an action of the library, or the action's default. Throws UsageError if the action does not
 // support that format.

@@ -17,8 +17,6 @@ const OptionRow kUnknownFieldsOption = library_option("unknown-fields");
 const OptionRow kOldOption = {"old", "", "FILE|DIR|-", "", "Previous version of the input, as currently deployed"};
 const OptionRow kLiveOption = {"live", "", "FILE|DIR|-", "", "Live objects, as printed by 'kubectl get -o json'"};
 const OptionRow kFromClusterOption = {"from-cluster", "", "", "", "Read the live objects from the cluster with kubectl"};
-const OptionRow kImageLockOption = {"image-lock", "", "FILE", "",
-                                    "Pin images to the digests in this file. Each line has the form 'IMAGE sha256:DIGEST'"};
 const OptionRow kJpathOption = {"jpath", "J", "DIR", "", "Add a directory to the Jsonnet import path", true};
 const OptionRow kColorOption = {"color", "", "WHEN", "auto|always|never",
                                 "When to use color. One of auto (default: only on a terminal), always or never"};
@@ -31,6 +29,8 @@ using pvg::capi::words_of;
 
 const OptionRow kFilenameOption = {"filename", "f", "FILE", "", "Input file or directory, as an alternative to a positional argument",
                                    true,       true};
+const OptionRow kImageLockOption = {"image-lock", "", "FILE", "",
+                                    "Pin images to the digests in this file. Each line has the form 'IMAGE sha256:DIGEST'"};
 const OptionRow kConfigOption = {"config", "c", "FILE", "", "File with a RenderConfig, which describes the target platform"};
 
 // Lists the formats of the command's main actions. Returns no choices if there is only one format.
@@ -196,17 +196,23 @@ std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view 
     add_unless_present(own, library_option(option.name));
     if (option.name == "overlay") own.push_back(kJpathOption);
   }
+  if (!has_word(without, "image-lock")) own.push_back(kImageLockOption);
   own.push_back(kColorOption);
   return own;
 }
 
+std::vector<OptionRow> connection_options(std::vector<OptionRow> own) {
+  own.push_back({"context", "", "NAME", "", "Name of the kubeconfig context to use"});
+  own.push_back({"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"});
+  return own;
+}
+
 std::vector<OptionRow> execution_options() {
-  return {{"yes", "y", "", "", "Do not ask for confirmation"},
-          {"dry-run", "", "", "", "Show the plan without changing the cluster"},
-          {"context", "", "NAME", "", "Name of the kubeconfig context to use"},
-          {"kubeconfig", "", "FILE", "", "Path of the kubeconfig file to use"},
-          {"timeout", "", "DURATION", "",
-           "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}};
+  return connection_options(
+      {{"yes", "y", "", "", "Do not ask for confirmation"},
+       {"dry-run", "", "", "", "Show the plan without changing the cluster"},
+       {"timeout", "", "DURATION", "",
+        "Stop after this time, such as 90s, 10m or 1h30m. By default, the command stops only if pods make no progress for 30 minutes"}});
 }
 
 void add_derived_options(Command& command) {

@@ -48,7 +48,6 @@ extern const OptionRow kOldOption;
 extern const OptionRow kLiveOption;
 extern const OptionRow kFromClusterOption;
 extern const OptionRow kJpathOption;
-extern const OptionRow kImageLockOption;
 extern const OptionRow kColorOption;
 extern const OptionRow kHelpOption;
 
@@ -58,10 +57,13 @@ extern const OptionRow kHelpOption;
 [[nodiscard]] bool takes(const OptionRow& row, std::string_view value);
 
 // Returns a command's own options, followed by the options common to commands that compile custom resources. `without` lists the common
-// options to omit, separated by '|'.
+// options to omit, separated by '|'. A command that works on the rendered manifests omits none.
 [[nodiscard]] std::vector<OptionRow> run_options(std::vector<OptionRow> own, std::string_view without = {});
 
-// Returns --yes, --context, --kubeconfig and --timeout, the options of the commands that carry out a plan.
+// Returns a command's own options, followed by --context and --kubeconfig.
+[[nodiscard]] std::vector<OptionRow> connection_options(std::vector<OptionRow> own = {});
+
+// Returns --yes, --dry-run, --timeout and the connection options, for the commands that carry out a plan.
 [[nodiscard]] std::vector<OptionRow> execution_options();
 
 // Adds --filename, --output, --help and the options that the library declares for the command's actions.

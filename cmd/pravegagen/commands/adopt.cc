@@ -39,7 +39,7 @@ Command adopt_command() {
           "  0  Success\n"
           "  1  Differences found (only with text or JSON output)\n"
           "  3  Invalid input\n",
-          run_options({kLiveOption}, "mode|kube-version|for|overlay|owner-uid"),
+          run_options({kLiveOption}, "mode|kube-version|for|overlay|owner-uid|image-lock"),
           "  # Save the live objects and check for differences\n"
           "  kinds=pravegaclusters,bookkeeperclusters,zookeeperclusters\n"
           "  kubectl get $kinds,sts,deploy,svc,cm,pdb,sa -o json > live.json\n"

@@ -13,7 +13,6 @@ int run_apply(const Arguments& arguments) { return plan_and_run(arguments); }
 Command apply_command() {
   std::vector<OptionRow> options = execution_options();
   for (const std::string_view name : {"accept", "restart", "replace"}) options.push_back(library_option(name));
-  options.push_back(kImageLockOption);
   return {"apply",
           "[FILE|DIR|-]...",
           "Install or update a cluster to match the input, in a safe order",

@@ -24,7 +24,7 @@ Command convert_command() {
           "includes the ConfigMap that the upstream operator creates during this migration. Resources that already use the current "
           "version are not changed, and no defaults are added.\n\n"
           "YAML comments are not preserved. JSON output is one object, or a List if there are several.\n",
-          run_options({}, "config|namespace|kube-version|for|overlay|owner-uid"),
+          run_options({}, "config|namespace|kube-version|for|overlay|owner-uid|image-lock"),
           "  pravegagen convert old.yaml > cluster.yaml\n"
           "  kubectl get pravegaclusters -A -o yaml | pravegagen convert --mode=operator\n",
           run_convert};

@@ -6,6 +6,7 @@
 #include "cli/options.h"
 #include "cli/print_result.h"
 #include "fleet/fleet_review.h"
+#include "io/connection.h"
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
@@ -29,6 +30,7 @@ Failure read_sides(const Arguments& arguments, const pravegagen::Options& option
 }
 
 int run_diff(const Arguments& arguments) {
+  if (!arguments.has("from-cluster")) reject_connection_flags(arguments, "requires --from-cluster");
   if (arguments.has("fleet") && !arguments.has("old"))
     throw UsageError("--fleet requires --old with the previous version of the fleet directory");
   if (arguments.has("fleet")) return review_fleet(arguments, {run_diff, STDOUT_FILENO, kDifferences});
@@ -59,7 +61,7 @@ Command diff_command() {
           "  0  No differences\n"
           "  1  Differences found\n"
           "  3  Invalid input\n",
-          run_options({kOldOption, kLiveOption, kFromClusterOption, kReviewOption}),
+          run_options(connection_options({kOldOption, kLiveOption, kFromClusterOption, kReviewOption})),
           "  # Compare with the last commit\n"
           "  git show HEAD:cluster.yaml | pravegagen diff --old - cluster.yaml\n\n"
           "  # Compare with the live cluster\n"

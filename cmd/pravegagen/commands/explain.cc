@@ -57,7 +57,7 @@ Command explain_command() {
       "With --why, show where a value in a rendered object comes from. The report lists the input fields that determine the value, with "
       "their source locations. It then lists the unset fields that could change the value, with their defaults. It also lists the related "
       "differences between hardened mode and operator mode. YAML output is not available with --why.\n",
-      run_options({}, "overlay|owner-uid"),
+      run_options({}),
       "  # Describe a field or a configuration property\n"
       "  pravegagen explain PravegaCluster.spec.pravega.controllerReplicas\n"
       "  pravegagen explain bk.spec.affinity.nodeAffinity\n"

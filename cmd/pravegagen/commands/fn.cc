@@ -46,7 +46,7 @@ Command fn_command() {
           "them from being applied. If there is an error, it is reported in the 'results' field, and the 'items' field is unchanged.\n\n"
           "If the input is a stream of YAML documents, this command acts as a post-renderer. The rendered manifests replace the custom "
           "resources. If there is an error, no manifests are written.\n",
-          run_options({}, "overlay"),
+          run_options({}),
           "  kustomize build clusters | pravegagen fn | kubectl apply -f -\n"
           "  kpt fn eval clusters --exec 'pravegagen fn --for=kpt'\n\n"
           "  # Helm 3. Helm 4 accepts only a plugin as a post-renderer.\n"

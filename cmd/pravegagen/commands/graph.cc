@@ -22,7 +22,7 @@ Command graph_command() {
           "Draw a diagram of the deployment: its pods, volumes, Services and zones, and the network connections between them with "
           "their ports.\n\n"
           "The default output is a single HTML page that works offline and supports keyboard navigation.\n",
-          run_options({}, "overlay|owner-uid"),
+          run_options({}),
           "  pravegagen graph cluster.yaml > cluster.html\n"
           "  pravegagen graph -o svg cluster.yaml > cluster.svg\n"
           "  pravegagen graph -o dot cluster.yaml | dot -Tpng > cluster.png\n",

@@ -15,7 +15,6 @@ const OptionRow kImagesStrict = {"strict", "", "", "",
 
 int run_images(const Arguments& arguments) {
   pravegagen::Options options = compile_options(arguments);
-  if (const ExitCode code = add_image_lock(arguments, options); code != kSuccess) return code;
   options.format = format_of(arguments, "images");
   return print_result(arguments, options, &pravegagen::images);
 }
@@ -31,7 +30,7 @@ Command images_command() {
           "It warns about the Pravega, BookKeeper and ZooKeeper images that pravegagen knows to be unmaintained or vulnerable (PVG1325). "
           "It does not scan the images. These warnings do not change the exit code.\n\n"
           "To pin the images, look up their digests with a tool such as crane, and pass the resulting file to --image-lock.\n",
-          run_options({kImageLockOption, kImagesStrict}, "overlay|owner-uid"),
+          run_options({kImagesStrict}),
           "  # Pull all images\n"
           "  pravegagen images cluster.yaml | xargs -n1 docker pull\n\n"
           "  # Pin the images to digests\n"

@@ -31,7 +31,7 @@ Command lint_command() {
           "  0  No problems found\n"
           "  1  Problems found\n"
           "  3  Invalid input\n",
-          run_options({}, "owner-uid"),
+          run_options({}),
           "  pravegagen lint cluster.yaml\n"
           "  pravegagen lint --mode=operator -o json cluster.yaml | jq '.findings[].check'\n",
           run_lint};

@@ -6,9 +6,11 @@
 #include "cli/options.h"
 #include "cli/print_result.h"
 #include "fleet/fleet_review.h"
+#include "io/connection.h"
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -25,6 +27,7 @@ int scale(const Arguments& arguments) {
 }
 
 int run_plan(const Arguments& arguments) {
+  if (!arguments.has("from-cluster")) reject_connection_flags(arguments, "requires --from-cluster");
   if (arguments.has("fleet")) return review_fleet(arguments, {run_plan, STDOUT_FILENO, kDifferences});
   if (arguments.has("scale")) return scale(arguments);
   pravegagen::Options options = compile_options(arguments);
@@ -33,7 +36,12 @@ int run_plan(const Arguments& arguments) {
   Inputs now;
   pravegagen::State state = pravegagen::State::resources;
   if (const Failure failure = read_both_inputs(arguments, options, old, now, state)) return io_failure(*failure);
-  return print_result(pravegagen::plan(old.list, state, now.list, options), arguments);
+  const int code = print_result(pravegagen::plan(old.list, state, now.list, options), arguments);
+  if (const std::string flags = pvg::join(Connection(arguments).flags(), " "); code == kSuccess && !flags.empty()) {
+    print_note(arguments.value("output") == "script" ? "the script does not select this cluster; run it with KUBECTL_FLAGS='" + flags + "'"
+                                                     : "if you run a command of this plan, add " + flags);
+  }
+  return code;
 }
 
 }  // namespace
@@ -56,7 +64,7 @@ Command plan_command() {
           "  0  Success\n"
           "  1  The plan is blocked\n"
           "  3  Invalid input, or a blocked plan with '-o script' or '-o workflow'\n",
-          run_options({kOldOption, kLiveOption, kFromClusterOption, kReviewOption}),
+          run_options(connection_options({kOldOption, kLiveOption, kFromClusterOption, kReviewOption})),
           "  # Plan from the live cluster, or from the last commit\n"
           "  pravegagen plan --from-cluster cluster.yaml\n"
           "  git show HEAD:cluster.yaml | pravegagen plan --old - cluster.yaml\n\n"

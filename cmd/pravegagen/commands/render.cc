@@ -47,7 +47,6 @@ bool leaves_out(const pravegagen::Result& result) {
 int run_render(const Arguments& given) {
   const Arguments arguments = given.has("argocd") ? with_argocd_environment(given) : given;
   pravegagen::Options options = compile_options(arguments);
-  if (const ExitCode code = add_image_lock(arguments, options); code != kSuccess) return code;
   if (arguments.has("fleet") && arguments.has("summary")) throw UsageError("--summary cannot be used with --fleet");
   if (arguments.has("fleet")) return render_fleet(arguments, std::move(options));
   for (const std::string_view option : {"out", "shard", "jobs"}) {
@@ -95,7 +94,7 @@ Command render_command() {
           "not write, the command fails and changes nothing.\n\n"
           "With --fleet, DIR contains many separate deployments. If a deployment has not changed since the last run, its manifests are not "
           "rewritten. A deployment with errors keeps its previous manifests and does not block the others.\n",
-          run_options({kSummaryOption, kImageLockOption, kArgocdOption, kFleetOption, kOutOption, kShardOption, kJobsOption}),
+          run_options({kSummaryOption, kArgocdOption, kFleetOption, kOutOption, kShardOption, kJobsOption}),
           "  # Render and apply\n"
           "  pravegagen render cluster.yaml | kubectl apply -f -\n\n"
           "  # Render all files in a directory, with a default namespace\n"

@@ -15,11 +15,12 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "io/connection.h"
 #include "io/data_health.h"
 #include "io/files.h"
 #include "io/inputs.h"
-#include "io/kubectl.h"
 #include "io/platform.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -136,12 +137,11 @@ std::set<std::string> namespaces_of(const Inputs& inputs, const pravegagen::Opti
 }
 
 // One look at the clusters; nothing when they could not be looked at.
-Failure look(const std::set<std::string>& namespaces, const ReadStream& read) {
+Failure look(const Connection& connection, const std::set<std::string>& namespaces, const ReadStream& read) {
   for (const std::string& namespace_ : namespaces) {
-    std::vector<std::string> words = {"get", std::string(kKinds), "-o", "json"};
-    if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
+    const std::vector<std::string> words = {"get", std::string(kKinds), "-o", "json"};
     const std::string stream = "kubectl" + std::string(namespace_.empty() ? "" : " -n ") + namespace_;
-    if (Failure failure = run_kubectl(words, [&](std::string_view bytes) { read(stream, bytes); })) return failure;
+    if (Failure failure = connection.run(namespace_, {words, [&](std::string_view bytes) { read(stream, bytes); }})) return failure;
     read(stream, {});
   }
   return std::nullopt;
@@ -152,6 +152,7 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
   using Clock = std::chrono::steady_clock;
   constexpr std::chrono::seconds kPause{2};
   const Clock::time_point end = Clock::now() + (given.has("wait") ? duration_option(given, "wait") : std::chrono::seconds(0));
+  Connection connection(given);
   Arguments arguments = given;
   const auto files = std::stable_partition(arguments.operands.begin(), arguments.operands.end(), is_name);
   const std::vector<std::string> names(arguments.operands.begin(), files);
@@ -162,6 +163,7 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   }
   const std::set<std::string> namespaces = namespaces_of(inputs, options);
+  if (!namespaces.empty()) connection.pin_if_configured();
   pravegagen::Options as_json = options;
   as_json.format = pravegagen::Format::json;
   while (true) {
@@ -176,14 +178,16 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
       watch.read(stream, bytes);
       json.read(stream, bytes);
     };
-    if (const Failure failure = look(namespaces, read)) return io_failure(*failure);
+    if (const Failure failure = look(connection, namespaces, read)) return io_failure(*failure);
     const pravegagen::Result first = json.status();
     const auto left = end - Clock::now();
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
-      if (first.ok()) read_data_health(first.output(), read);
+      if (first.ok()) read_data_health(connection, first.output(), read);
       const pravegagen::Result now = watch.status();
       if (now.finding_count() == 0 || left <= Clock::duration::zero()) {
         const int code = print_colored(now, arguments);
+        if (const std::string flags = pvg::join(Connection(given).flags(), " "); now.blocked_count() > 0 && !flags.empty())
+          print_note("if you run a command that this report suggests, add " + flags);
         return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
       }
     }
@@ -199,6 +203,7 @@ int run_status(const Arguments& given) {
   const bool asks = live.empty() && !arguments.has("check-job");
   if (asks && arguments.has("watch")) throw UsageError("--watch requires --live; to poll the cluster with kubectl, use --wait");
   if (asks) return ask(arguments, options);
+  reject_connection_flags(arguments, "cannot be used with --live or --check-job");
   if (arguments.has("wait")) throw UsageError("--wait cannot be used with --live or --check-job");
   for (std::string& file : arguments.list("filename")) arguments.operands.push_back(std::move(file));
   if (arguments.has("check-job")) return print_jobs(arguments, options);
@@ -239,7 +244,8 @@ Command status_command() {
       "Show whether each Pravega, BookKeeper and ZooKeeper cluster is ready. This command runs 'kubectl get', or reads its output "
       "from --live. It does not change the cluster.\n\n"
       "The report shows the desired, current, ready and up-to-date pod counts. It also lists crashing containers, image pull "
-      "failures, unbound volumes, unschedulable pods, load balancers without an address, and failed Jobs. If a bookie or a "
+      "failures, unbound or undersized volumes, rejected or unschedulable pods, load balancers without an address, and failed Jobs. If a "
+      "bookie or a "
       "ZooKeeper member has lost its volume, the report shows the command that repairs it.\n\n"
       "Without --live, the report also shows read-only bookies, under-replicated ledgers, full volumes and segment containers that do not "
       "start. It uses 'kubectl exec' and 'kubectl logs' for this. A cluster is not ready while too few bookies are writable or a segment "
@@ -252,7 +258,7 @@ Command status_command() {
       "  1  A cluster is not ready\n"
       "  3  Cluster not found, or invalid input\n"
       "  5  A cluster is blocked and needs manual action (with --live, the code is 1)\n",
-      run_options({kResources, kWait, kLiveStreams, kWatch, kNamespace}, "overlay|owner-uid"),
+      run_options(connection_options({kResources, kWait, kLiveStreams, kWatch, kNamespace})),
       "  # Check all clusters in the current namespace, or one cluster by name\n"
       "  pravegagen status\n"
       "  pravegagen status -n streams pravega\n\n"

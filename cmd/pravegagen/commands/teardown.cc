@@ -42,7 +42,7 @@ Command teardown_command() {
           "With --delete-data, the generated PVCs are deleted. For each PravegaCluster, a Job also removes its metadata from ZooKeeper. "
           "Long-term storage "
           "that you provide, such as an S3 bucket or an existing PVC, is not deleted.\n",
-          run_options(options, "overlay"),
+          run_options(options),
           "  # Show the steps, keeping the data\n"
           "  pravegagen teardown cluster.yaml\n\n"
           "  # Uninstall and permanently delete the data\n"

@@ -82,7 +82,6 @@ int run_verify(const Arguments& arguments) {
   const std::string path(arguments.value("record"));
   if (path.empty()) throw UsageError("--record is required");
   pravegagen::Options options = compile_options(arguments);
-  if (const ExitCode code = add_image_lock(arguments, options); code != kSuccess) return code;
   options.format = pravegagen::Format::objects;
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
@@ -115,7 +114,7 @@ Command verify_command() {
           "  0  All digests match\n"
           "  1  Differences found\n"
           "  3  Invalid input\n",
-          run_options({kRecord, kWrite, kImageLockOption}, "overlay"),
+          run_options({kRecord, kWrite}),
           "  pravegagen verify --record=cluster.digests --write cluster.yaml\n"
           "  pravegagen verify --record=cluster.digests cluster.yaml\n",
           run_verify};

@@ -56,7 +56,9 @@ Arguments arguments_of(const Arguments& given, const Side& old, const FleetProgr
   settings.insert(settings.end(), program.settings.begin(), program.settings.end());
   if (!given.has("old")) return out;
   out.lists["old"] = before == nullptr ? std::vector<std::string>() : paths(old, *before);
-  if (before != nullptr) out.lists["old-set"] = before->settings;
+  std::vector<std::string>& old_settings = out.lists["old-set"];
+  if (before != nullptr) old_settings.insert(old_settings.end(), before->settings.begin(), before->settings.end());
+  if (before == nullptr) old_settings.clear();
   return out;
 }
 

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "io/kubectl.h"
 #include "text/trim.h"
 
 namespace cli {
@@ -28,16 +27,15 @@ constexpr const char* kQuerySegmentStore = R"(echo "WAIT_FOR=$WAIT_FOR"
 printf '%s\n' $JAVA_TOOL_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
 
 // Returns the first line of kubectl's error message, or an empty string on success.
-std::string query(std::vector<std::string> words, const std::string& namespace_, std::string& output) {
+std::string query(const Connection& connection, std::vector<std::string> words, const std::string& namespace_, std::string& output) {
   using Clock = std::chrono::steady_clock;
   const Clock::time_point end = Clock::now() + std::chrono::seconds(20);
-  if (!namespace_.empty()) words.insert(words.begin() + 1, {"-n", namespace_});
   std::string errors;
-  const Failure failure = run_kubectl({std::move(words),
-                                       [&](std::string_view bytes) { output += bytes; },
-                                       [&](std::string_view bytes) { errors += bytes; },
-                                       {},
-                                       [&] { return Clock::now() < end; }});
+  const Failure failure = connection.run(namespace_, {std::move(words),
+                                                      [&](std::string_view bytes) { output += bytes; },
+                                                      [&](std::string_view bytes) { errors += bytes; },
+                                                      {},
+                                                      [&] { return Clock::now() < end; }});
   if (!failure) return {};
   if (Clock::now() >= end) return "no response after 20 seconds";
   errors.resize(std::min(errors.size(), errors.find('\n')));
@@ -45,9 +43,9 @@ std::string query(std::vector<std::string> words, const std::string& namespace_,
 }
 
 // Adds the answers of one bookie to the document. Returns the problem, or an empty string on success.
-std::string query_bookie(const std::string& pod, const std::string& namespace_, nlohmann::json& health) {
+std::string query_bookie(const Connection& connection, const std::string& pod, const std::string& namespace_, nlohmann::json& health) {
   std::string output;
-  std::string error = query({"exec", pod, "-c", "bookie", "--", "bash", "-c", kQueryBookie}, namespace_, output);
+  std::string error = query(connection, {"exec", pod, "-c", "bookie", "--", "bash", "-c", kQueryBookie}, namespace_, output);
   if (!error.empty()) return error;
   const std::size_t line_end = std::min(output.size(), output.find('\n'));
   const nlohmann::json bookies = nlohmann::json::parse(output.substr(0, line_end), nullptr, false);
@@ -62,7 +60,7 @@ std::string query_bookie(const std::string& pod, const std::string& namespace_, 
   return {};
 }
 
-nlohmann::json bookie_health(const nlohmann::json& cluster) {
+nlohmann::json bookie_health(const Connection& connection, const nlohmann::json& cluster) {
   constexpr std::size_t kMostAttempts = 2;
   const std::string namespace_ = cluster.at("namespace");
   nlohmann::json health = {{"apiVersion", "pravegagen.io/v1alpha1"},
@@ -72,7 +70,7 @@ nlohmann::json bookie_health(const nlohmann::json& cluster) {
   const nlohmann::json& pods = cluster.at("status").at("members").at("ready");
   for (std::size_t i = 0; i < std::min(pods.size(), kMostAttempts); ++i) {
     const std::string pod = pods.at(i);
-    const std::string error = query_bookie(pod, namespace_, health);
+    const std::string error = query_bookie(connection, pod, namespace_, health);
     if (error.empty()) {
       health.erase("error");
       break;
@@ -85,8 +83,8 @@ nlohmann::json bookie_health(const nlohmann::json& cluster) {
 // Collects a document of the kind ServerHealth for each pod that can explain a problem. status/server_report.h reads them.
 class ServerReports {
  public:
-  explicit ServerReports(const nlohmann::json& cluster)
-      : members_(cluster.at("status").at("members")), namespace_(cluster.at("namespace")) {}
+  ServerReports(const Connection& connection, const nlohmann::json& cluster)
+      : connection_(connection), members_(cluster.at("status").at("members")), namespace_(cluster.at("namespace")) {}
 
   void add_crash_logs(const std::string& container) {
     for (const std::string pod : members_.at("unready")) {
@@ -113,7 +111,7 @@ class ServerReports {
       }
       // The segment store tries to start a missing container every 10 seconds, so this period contains three attempts.
       std::string log;
-      const std::string error = query({"logs", pod, "-c", container, "--since=35s"}, namespace_, log);
+      const std::string error = query(connection_, {"logs", pod, "-c", container, "--since=35s"}, namespace_, log);
       if (readiness == "ready") report(pod)["error"] = error;
       std::string lines;
       for (const std::string_view line : pvg::split(log, '\n')) {
@@ -138,7 +136,7 @@ class ServerReports {
   // A failure is ignored, because these answers only add detail to a finding.
   void read(const std::string& pod, const char* key, std::vector<std::string> words) {
     std::string output;
-    query(std::move(words), namespace_, output);
+    query(connection_, std::move(words), namespace_, output);
     report(pod)[key] = output;
   }
 
@@ -146,6 +144,7 @@ class ServerReports {
     read(pod, "diskUsage", {"exec", pod, "-c", container, "--", "df", "-Pa"});
   }
 
+  const Connection& connection_;
   const nlohmann::json& members_;
   std::string namespace_;
   std::map<std::string, nlohmann::json> reports_;
@@ -153,24 +152,28 @@ class ServerReports {
 
 }  // namespace
 
-void read_data_health(std::string_view status, const ReadStream& read) {
+void read_data_health(const Connection& connection, std::string_view status, const ReadStream& read) {
   const auto read_all = [&](const std::string& stream, const std::string& text) {
     read(stream, text);
     read(stream, {});
   };
   const nlohmann::json clusters = nlohmann::json::parse(status, nullptr, false);
   if (!clusters.is_object()) return;
-  std::set<std::string> with_unbound_claims;
+  std::set<std::pair<std::string, std::string>> event_queries;
   for (const nlohmann::json& cluster : clusters.at("clusters")) {
     for (const nlohmann::json& finding : cluster.at("findings")) {
-      if (finding.at("reason") == "Unbound") with_unbound_claims.insert(cluster.at("namespace").get<std::string>());
+      const std::string reason = finding.at("reason");
+      const std::string namespace_ = cluster.at("namespace");
+      if (reason == "Unbound" || reason == "ExpansionPending")
+        event_queries.emplace(namespace_, "involvedObject.kind=PersistentVolumeClaim");
+      if (reason == "Scaling" || reason == "Running") event_queries.emplace(namespace_, "reason=FailedCreate");
     }
     const auto read_json = [&](const nlohmann::json& document) {
       read_all("servers", document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
     };
-    ServerReports reports(cluster);
+    ServerReports reports(connection, cluster);
     if (cluster.at("kind") == "BookkeeperCluster") {
-      const nlohmann::json health = bookie_health(cluster);
+      const nlohmann::json health = bookie_health(connection, cluster);
       read_json(health);
       reports.add_crash_logs("bookie");
       reports.add_read_only_bookies(health.value("readOnlyBookies", nlohmann::json::array()));
@@ -181,10 +184,9 @@ void read_data_health(std::string_view status, const ReadStream& read) {
     }
     for (const auto& entry : reports.by_pod()) read_json(entry.second);
   }
-  for (const std::string& namespace_ : with_unbound_claims) {
+  for (const auto& [namespace_, selector] : event_queries) {
     std::string events;
-    const std::string error =
-        query({"get", "events", "--field-selector=involvedObject.kind=PersistentVolumeClaim", "-o", "json"}, namespace_, events);
+    const std::string error = query(connection, {"get", "events", "--field-selector=" + selector, "-o", "json"}, namespace_, events);
     if (error.empty()) read_all("events", events);
   }
 }

@@ -1,10 +1,12 @@
-// Gathers what `status` cannot learn from the workloads: the state of the bookies' data, the servers' logs and disk usage, and why a PVC is
-// not bound.
+// Gathers what `status` cannot learn from the workloads: the state of the bookies' data, the servers' logs and disk usage, and the Events
+// that explain a missing volume or pod.
 #pragma once
 
 #include <functional>
 #include <string>
 #include <string_view>
+
+#include "io/connection.h"
 
 namespace cli {
 
@@ -12,6 +14,6 @@ namespace cli {
 using ReadStream = std::function<void(const std::string& stream, std::string_view bytes)>;
 
 // `status` is the JSON status of the clusters. If a bookie cannot be queried, the result says why; that is not a failure of the command.
-void read_data_health(std::string_view status, const ReadStream& read);
+void read_data_health(const Connection& connection, std::string_view status, const ReadStream& read);
 
 }  // namespace cli

@@ -104,6 +104,4 @@ Failure run_kubectl(KubectlCall call) {
   return "kubectl failed; see its error message above";
 }
 
-Failure run_kubectl(std::vector<std::string> words, const TakeBytes& take) { return run_kubectl(KubectlCall{std::move(words), take}); }
-
 }  // namespace cli

@@ -21,9 +21,7 @@ struct KubectlCall {
   std::function<bool()> keep_waiting = {};  // Called several times per second. If it returns false, kubectl is killed.
 };
 
+// Commands call this through a Connection, which selects the cluster.
 [[nodiscard]] Failure run_kubectl(KubectlCall call);
-
-// Passes the output of `kubectl WORD...` to `take` as it arrives.
-[[nodiscard]] Failure run_kubectl(std::vector<std::string> words, const TakeBytes& take);
 
 }  // namespace cli

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/options.h"
-#include "io/kubectl.h"
+#include "io/connection.h"
 #include "plan/live_query.h"
 #include "text/trim.h"
 #include "value/reader.h"
@@ -16,15 +16,16 @@ namespace cli {
 
 namespace {
 
-Failure ask_kubectl(const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
-  const auto get = [](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
-    if (!namespace_.empty()) words.insert(words.end(), {"-n", namespace_});
+Failure ask_kubectl(Connection connection, const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
+  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
     if (is_quiet) call.take_errors = [](std::string_view /*ignored*/) {};
-    return run_kubectl(std::move(call));
+    return connection.run(namespace_, std::move(call));
   };
   // Invalid input has no reads, so kubectl is not run.
-  Failure failure = answer_reads(requested_reads(pravegagen::next({}, resources.list, options)), options, get, live);
+  const std::vector<pvg::Value> reads = requested_reads(pravegagen::next({}, resources.list, options));
+  if (!reads.empty()) connection.pin_if_configured();
+  Failure failure = answer_reads(reads, options, get, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
 }
@@ -113,7 +114,7 @@ Failure read_both_inputs(const Arguments& arguments, const pravegagen::Options& 
   if (Failure failure = read_inputs(arguments, now); failure || !has_old) return failure;
   if (arguments.has("old")) return read_old_inputs(arguments, old);
   state = pravegagen::State::live;
-  return arguments.has("live") ? read_option(arguments, "live", old) : ask_kubectl(now, options, old);
+  return arguments.has("live") ? read_option(arguments, "live", old) : ask_kubectl(Connection(arguments), now, options, old);
 }
 
 }  // namespace cli

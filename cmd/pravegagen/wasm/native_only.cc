@@ -26,12 +26,10 @@ namespace {
 
 }  // namespace
 
-// NOLINTBEGIN(performance-unnecessary-value-param): the signatures are those of the native build.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature is that of the native build.
 Failure run_kubectl(KubectlCall /*call*/) { reject_kubectl(); }
-Failure run_kubectl(std::vector<std::string> /*words*/, const TakeBytes& /*take*/) { reject_kubectl(); }
-// NOLINTEND(performance-unnecessary-value-param)
 
-void read_data_health(std::string_view /*status*/, const ReadStream& /*read*/) { reject_kubectl(); }
+void read_data_health(const Connection& /*connection*/, std::string_view /*status*/, const ReadStream& /*read*/) { reject_kubectl(); }
 
 int plan_and_run(const Arguments& /*arguments*/, const Teardown& /*teardown*/) {
   reject_feature("changing the cluster with kubectl", "run the script that 'plan -o script' or 'teardown -o script' prints");

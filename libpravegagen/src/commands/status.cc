@@ -74,8 +74,11 @@ void take(Document document, ObservedObjects& objects, Diagnostics& diagnostics)
   for (const ComparedObject& object : live_objects({std::move(document)}, diagnostics)) {
     if (object.kind == "Event") {
       const std::string name(at(object.tree, "involvedObject").text_at("name"));
-      const auto claim = objects.find(object_key({"v1", "PersistentVolumeClaim", object.namespace_, name, nullptr, {}}));
-      if (claim != objects.end()) observe_event(object.tree, claim->second);
+      // observe_event() compares the UID, which distinguishes objects that have the same name.
+      for (const auto& [version, kind] : {std::pair("v1", "PersistentVolumeClaim"), {"apps/v1", "StatefulSet"}, {"batch/v1", "Job"}}) {
+        const auto involved = objects.find(object_key({version, kind, object.namespace_, name, nullptr, {}}));
+        if (involved != objects.end()) observe_event(object.tree, involved->second);
+      }
     }
     if (object.kind == "ServerHealth" && api_group(object.api_version) == "pravegagen.io") {
       const auto pod = objects.find(object_key({"v1", "Pod", object.namespace_, object.name, nullptr, {}}));

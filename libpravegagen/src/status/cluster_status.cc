@@ -42,6 +42,7 @@ class Judge {
     for (const ObservedObject* object : members_.objects) {
       if (object->workload) add_workload(*object);
       if (object->pod && !object->pod->is_going) add_pod(*object);
+      if (object->failed_create) add_failed_create(*object, *object->failed_create);
       if (object->data) out_.data = object->data;
       for (const Trouble& trouble : object->troubles) {
         find(title_of(object->kind, object->name), trouble);
@@ -111,6 +112,14 @@ class Judge {
                    counted(old, workload.current, "stays", "stay") + " on an old revision because rollingUpdate.partition is " +
                        std::to_string(workload.held)});
     }
+  }
+
+  // An Event remains for an hour after its cause is fixed. A newer pod shows that the Event is out of date.
+  void add_failed_create(const ObservedObject& owner, const FailedCreate& event) {
+    const bool is_outdated = std::ranges::any_of(members_.objects, [&](const ObservedObject* other) {
+      return other->pod && other->pod->owner == owner.name && other->pod->creation_time > event.time;
+    });
+    if (!is_outdated) find(title_of(owner.kind, owner.name), {Weight::blocks, "FailedCreate", event.message});
   }
 
   void add_old_pods(const ObservedObject& object, std::int64_t old) {

@@ -9,6 +9,8 @@
 #include "program/documents.h"
 #include "resources/object_names.h"
 #include "status/server_report.h"
+#include "text/trim.h"
+#include "value/quantity.h"
 
 namespace pvg {
 
@@ -239,6 +241,7 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   pod.version = version_of(tree);
   pod.is_ready = is(condition(tree, "Ready"), "True");
   pod.is_going = is_going;
+  pod.creation_time = text_at(tree, "metadata.creationTimestamp");
   if (!pod.is_ready && !is_going) observe_last_exit(tree, out);
   out.pod = std::move(pod);
   for_each_item(tree, "spec.volumes", [&](const Value& volume) {
@@ -264,6 +267,33 @@ std::vector<Trouble> claim_troubles(const Value& tree) {
   }
   return {{Weight::waits, "Unbound",
            "the PVC is not yet bound to a volume" + (storage_class.empty() ? "" : " of StorageClass " + std::string(storage_class))}};
+}
+
+// A volume that is too small still works, so these findings do not affect readiness.
+void observe_expansion(const Value& tree, ObservedObject& out) {
+  const std::string_view actual = text_at(tree, "status.capacity.storage");
+  const std::string_view requested = text_at(tree, "spec.resources.requests.storage");
+  const std::optional<Quantity> capacity = Quantity::parse(actual);
+  const std::optional<Quantity> request = Quantity::parse(requested);
+  if (!capacity || !request || *capacity >= *request) return;
+  std::string message = concat({"the volume has ", actual, ", but the PVC requests ", requested});
+  for (const std::string_view type : {"ControllerResizeError", "NodeResizeError"}) {
+    if (const Value* error = condition(tree, type); is(error, "True")) {
+      out.troubles.push_back({Weight::note, "ExpansionFailed", concat({message, ": ", error->text_at("message")})});
+      return;
+    }
+  }
+  if (is(condition(tree, "FileSystemResizePending"), "True")) {
+    message += "; the node has not resized the file system yet, which can require a restart of the pod";
+  } else {
+    out.awaited = Awaited::expansion;
+  }
+  out.troubles.push_back({Weight::note, "ExpansionPending", std::move(message)});
+}
+
+bool awaits_first_pod(const Value& job) {
+  if (is(condition(job, "Complete"), "True") || is(condition(job, "Failed"), "True")) return false;
+  return number_at(job, "status.active") == 0 && number_at(job, "status.failed") == 0 && number_at(job, "status.succeeded") == 0;
 }
 
 void observe_health(const Value& tree, ObservedObject& out) {
@@ -334,19 +364,23 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
   out.kind = object.kind;
   out.name = object.name;
   const Value& tree = object.tree;
+  out.uid = text_at(tree, "metadata.uid");
   if (is_workload(object)) {
     out.workload = workload_of(object);
+    if (out.workload->current < out.workload->wanted) out.awaited = Awaited::pod;
     out.service = text_at(tree, "spec.serviceName");
     out.troubles = workload_troubles(tree);
   } else if (object.kind == "Pod") {
     observe_pod(tree, out);
   } else if (object.kind == "PersistentVolumeClaim") {
     out.troubles = claim_troubles(tree);
-    if (text_at(tree, "status.phase") == "Pending") out.unbound_uid = text_at(tree, "metadata.uid");
+    if (text_at(tree, "status.phase") == "Pending") out.awaited = Awaited::volume;
+    if (out.troubles.empty()) observe_expansion(tree, out);
   } else if (object.kind == "Service") {
     out.troubles = service_troubles(tree);
   } else if (object.kind == "Job") {
     out.troubles = job_troubles(tree);
+    if (awaits_first_pod(tree)) out.awaited = Awaited::pod;
   } else if (object.kind == "PodDisruptionBudget") {
     out.troubles = budget_troubles(tree);
   } else if (!is_our_group(api_group(object.api_version))) {
@@ -355,11 +389,19 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
   return out;
 }
 
-void observe_event(const Value& event, ObservedObject& claim) {
+void observe_event(const Value& event, ObservedObject& object) {
+  if (object.uid != text_at(event, "involvedObject.uid")) return;
   const std::string_view reason = event.text_at("reason");
-  if (claim.unbound_uid.empty() || claim.unbound_uid != text_at(event, "involvedObject.uid")) return;
-  if (reason == "ProvisioningFailed" || reason == "FailedBinding" || reason == "VolumeMismatch") {
-    claim.troubles = {{Weight::blocks, "Unbound", std::string(event.text_at("message"))}};
+  const std::string message(event.text_at("message"));
+  if (object.awaited == Awaited::volume && (reason == "ProvisioningFailed" || reason == "FailedBinding" || reason == "VolumeMismatch")) {
+    object.troubles = {{Weight::blocks, "Unbound", message}};
+  } else if (object.awaited == Awaited::expansion && reason == "VolumeResizeFailed") {
+    object.troubles = {{Weight::note, "ExpansionFailed", concat({object.troubles.front().message, ": ", message})}};
+    object.awaited = Awaited::nothing;
+  } else if (object.awaited == Awaited::pod && reason == "FailedCreate") {
+    const std::string time(
+        std::max({event.text_at("lastTimestamp"), event.text_at("eventTime"), text_at(event, "series.lastObservedTime")}));
+    if (!object.failed_create || object.failed_create->time <= time) object.failed_create = FailedCreate{time, message};
   }
 }
 

@@ -51,6 +51,13 @@ struct ObservedPod {
   std::string version;
   bool is_ready = false;
   bool is_going = false;
+  std::string creation_time;
+};
+
+// The latest FailedCreate Event of a StatefulSet or a Job.
+struct FailedCreate {
+  std::string time;
+  std::string message;
 };
 
 // What the bookies report about their data. The CLI queries a bookie and passes the answer as a document of the kind BookieHealth.
@@ -58,6 +65,9 @@ struct DataHealth {
   std::vector<std::string> read_only_bookies;
   std::int64_t under_replicated_ledgers = 0;
 };
+
+// Kubernetes reports a failure to provide these only in an Event.
+enum class Awaited : std::uint8_t { nothing, volume, expansion, pod };
 
 struct ObservedObject {
   ClusterName cluster;
@@ -69,7 +79,9 @@ struct ObservedObject {
   std::optional<ObservedWorkload> workload;
   std::optional<ObservedPod> pod;
   std::optional<DataHealth> data;
-  std::string unbound_uid;                                       // The UID of a PVC that waits for a volume.
+  std::string uid;
+  Awaited awaited = Awaited::nothing;
+  std::optional<FailedCreate> failed_create;
   std::map<std::string, std::string, std::less<>> claim_mounts;  // The names of a pod's persistent volumes, by mount path.
   std::string service;                                           // The headless Service of a StatefulSet.
   // A segment store reports the address of its bookies, and how many of them a ledger needs.
@@ -80,7 +92,7 @@ struct ObservedObject {
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.
 [[nodiscard]] std::optional<ObservedObject> observed_object(const ComparedObject& object);
 
-// Marks an unbound PVC as blocked if the Event reports that Kubernetes failed to give it a volume.
-void observe_event(const Value& event, ObservedObject& claim);
+// Records an Event about the object, if it explains why the object still waits for a volume, an expansion or a pod.
+void observe_event(const Value& event, ObservedObject& object);
 
 }  // namespace pvg
