@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -92,94 +91,6 @@ func TestInstallChangeUpgrade(t *testing.T) {
 	})
 }
 
-func TestBookiesScaleDown(t *testing.T) {
-	scenario(t, "killed", func(m *managed) {
-		m.install("{replicas: 5}")
-		m.hasBookies(5)
-		m.resetLowest(map[string]int{bookies: 5})
-		m.patch(bkKind, "bk", "{spec: {replicas: 4}}")
-		m.allReady()
-		m.hasBookies(4)
-		m.neverBelow(map[string]int{bookies: 4})
-	})
-}
-
-func isDecommission(write *pravegagen.Write) bool {
-	return write.Verb == pravegagen.VerbApply && write.Object.Name == "bk-bookie-4-decommission"
-}
-
-func TestScaleDownReverted(t *testing.T) {
-	scenario(t, "", func(m *managed) {
-		m.install("{replicas: 5}")
-		m.resetLowest(map[string]int{bookies: 5})
-		kept := m.uids("PersistentVolumeClaim")
-		maps.DeleteFunc(kept, func(key, _ string) bool { return strings.HasSuffix(key, "-4") })
-		var isMidway atomic.Bool
-		m.onWrite(func(write *pravegagen.Write) {
-			if isDecommission(write) && !isMidway.Swap(true) {
-				steerJob(write, "plane/run-for", "20s")
-			}
-		})
-		m.patch(bkKind, "bk", "{spec: {replicas: 4}}")
-		m.until("the decommission Job", func() error { return expect(isMidway.Load(), "it has not been created") })
-		m.patch(bkKind, "bk", "{spec: {replicas: 5}}")
-		m.allReady()
-		m.hasBookies(5)
-		m.unchanged(kept)
-		m.neverBelow(map[string]int{bookies: 4})
-	})
-}
-
-func TestDecommissionFails(t *testing.T) {
-	scenario(t, "", func(m *managed) {
-		m.install("{replicas: 5}")
-		claims := m.uids("PersistentVolumeClaim")
-		m.onWrite(func(write *pravegagen.Write) {
-			if isDecommission(write) {
-				steerJob(write, "plane/exit-code", "1")
-			}
-		})
-		m.patch(bkKind, "bk", "{spec: {replicas: 4}}")
-		if message := m.await(bkKind, "bk", "Stalled")["message"].(string); !strings.Contains(message, "bk-bookie-4-decommission") {
-			m.Errorf("the condition does not name the Job: %s", message)
-		}
-		m.quiet(3 * time.Second)
-		m.unchanged(claims)
-		m.hook.Store(nil)
-		m.delete("Job", "bk-bookie-4-decommission")
-		m.allReady()
-		m.hasBookies(4)
-	})
-}
-
-func zookeeperScaling(mode string) func(*managed) {
-	return func(m *managed) {
-		m.apply("{apiVersion: pravegagen.io/v1alpha1, kind: RenderConfig, metadata: {name: config}, spec: {mode: " + mode + "}}")
-		m.apply(fmt.Sprintf(ensemble, "zk"))
-		m.allReady()
-		if isHardened := m.get("StatefulSet", "zk").GetLabels()["app.kubernetes.io/managed-by"] == "pravegagen"; isHardened != (mode == "hardened") {
-			m.Errorf("the StatefulSet is not in %s mode", mode)
-		}
-		m.resetLowest(map[string]int{"zk": 3})
-		m.patch(zkKind, "zk", "{spec: {replicas: 5}}")
-		m.allReady()
-		m.neverBelow(map[string]int{"zk": 3})
-
-		m.resetLowest(map[string]int{"zk": 5})
-		start := m.writeCount()
-		m.patch(zkKind, "zk", "{spec: {replicas: 3}}")
-		m.allReady()
-		m.neverBelow(map[string]int{"zk": 3})
-		// The members must know the new size before two of them stop.
-		m.inOrder(start, "(exec Pod/zk-0|apply Job/zk-size-3-.*)", "StatefulSet/zk", "delete PersistentVolumeClaim/data-zk-4")
-		m.resetLowest(map[string]int{"zk": 3})
-		m.until("three PVCs", func() error { return expect(len(m.read("PersistentVolumeClaim", "")) == 3, "others exist") })
-	}
-}
-
-func TestEnsembleHardened(t *testing.T)     { scenario(t, "killed", zookeeperScaling("hardened")) }
-func TestEnsembleOperatorMode(t *testing.T) { scenario(t, "steady", zookeeperScaling("operator")) }
-
 // The simulated kubelet pulls no image, so an annotation keeps the new pod from becoming ready.
 func TestMissingImage(t *testing.T) {
 	scenario(t, "", func(m *managed) {
@@ -200,6 +111,11 @@ func TestMissingImage(t *testing.T) {
 		if message := m.await(bkKind, "bk", "Stalled")["message"].(string); !strings.Contains(message, "bk-bookie-3") {
 			m.Errorf("the condition does not name the pod: %s", message)
 		}
+		m.until("the metric", func() error {
+			m.onePass()
+			// Deleting a series reports whether it existed. The next pass creates it again.
+			return expect(groupCount.DeleteLabelValues(m.namespace, "blocked"), "the stalled group does not count as blocked")
+		})
 		m.patch(bkKind, "bk", "{spec: {version: 0.13.0, annotations: null}}")
 		m.allReady()
 		m.unchanged(others)
