@@ -7,7 +7,7 @@ import signal
 import sys
 import tempfile
 
-from suite import adoption, applying, batch, behaviour, cases, definitions, guard, interrupted, plane as planes, planning, pod_values, prove, random_stacks, schemas, single_edits, stack
+from suite import adoption, applying, batch, behaviour, cases, definitions, guard, interference, interrupted, plane as planes, planning, pod_values, prove, random_stacks, schemas, single_edits, stack
 from suite.report import Report
 
 ROOT = cases.ROOT
@@ -172,8 +172,22 @@ def guard_checks(options, report, bin_folder):
         plane.stop(options.logs and pathlib.Path(options.logs) / "guard")
 
 
+def interference_checks(options, report, bin_folder):
+    if not options.pravegagen:
+        report.leave_out("interference", "it requires --pravegagen")
+        return
+    plane = planes.Plane(bin_folder, nodes=9)
+    try:
+        plane.start()
+        guard.install(plane, options.pravegagen)
+        with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
+            interference.run(plane, report, options.pravegagen, folder, options.cases)
+    finally:
+        plane.stop(options.logs and pathlib.Path(options.logs) / "interference")
+
+
 GROUPS = {"batch": batch_checks, "definitions": definition_checks, "behaviour": behaviour_checks, "plans": plan_checks, "killed": killed_checks,
-          "adoption": adoption_checks, "apply": apply_checks, "guard": guard_checks}
+          "adoption": adoption_checks, "apply": apply_checks, "guard": guard_checks, "interference": interference_checks}
 
 
 def proofs(options, report, bin_folder):
