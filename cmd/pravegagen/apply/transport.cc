@@ -72,20 +72,18 @@ Session::Reply Transport::apply(const std::vector<Write>& writes) {
 // Only a raw request can carry the UID. That request fails behind a proxy that adds a prefix to the path, so the fallback compares the
 // UID itself.
 Session::Reply Transport::remove(const ObjectRef& object, Value options) {
-  constexpr std::chrono::seconds kLongestDelay(10);
   Session::Words by_name = {"delete", kubectl_argument(object), "--cascade=" + pvg::lower_case(options.text_at("propagationPolicy")),
                             "--wait=false", "--ignore-not-found"};
   if (options.find("gracePeriodSeconds") != nullptr) by_name.insert(by_name.end(), {"--force", "--grace-period=0"});
   options.set("apiVersion", "v1");
   options.set("kind", "DeleteOptions");
   options.set("preconditions", Value::map({{"uid", object.uid}}));
-  const Session::Clock::time_point start = Session::Clock::now();
   Session::Reply reply =
       session_.send(object.namespace_, {"delete", "--raw", object.api_path(object.namespace_), "-f", "-"}, compact_json(options));
   if (!reply.failure) return reply;
   if (find(object).is_null()) return {};
   // After a lost connection, the other preconditions are outdated.
-  return Session::Clock::now() - start > kLongestDelay ? reply : session_.send(object.namespace_, by_name, {});
+  return reply.was_disconnected ? reply : session_.send(object.namespace_, by_name, {});
 }
 
 Session::Reply Transport::exec(const ObjectRef& pod, const Value& request) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "change/comparison.h"
+#include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "plan/server_settings.h"
 #include "program/kinds.h"

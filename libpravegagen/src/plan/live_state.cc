@@ -5,6 +5,8 @@
 
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
@@ -21,15 +23,10 @@ struct Pods {
   bool is_seen = false;
 };
 
-std::int64_t live_number(const Value& tree, std::string_view path) {
-  const Value* value = member_at(tree, path);
-  return value != nullptr && value->kind() == Kind::integer ? value->integer() : 0;
-}
-
 Pods pods_of(const ComparedObject& workload) {
-  return {replicas_of(workload).value_or(1), live_number(workload.tree, "status.updatedReplicas"),
-          live_number(workload.tree, "status.readyReplicas"),
-          live_number(workload.tree, "status.observedGeneration") >= live_number(workload.tree, "metadata.generation")};
+  return {replicas_of(workload).value_or(1), integer_at(workload.tree, {"status", "updatedReplicas"}),
+          integer_at(workload.tree, {"status", "readyReplicas"}),
+          integer_at(workload.tree, {"status", "observedGeneration"}) >= integer_at(workload.tree, {"metadata", "generation"})};
 }
 
 // What the first container of a Job's pod runs: all that Jobs of plans differ in.
@@ -87,9 +84,17 @@ bool LiveState::is_between_revisions(const ComparedObject& workload) const {
   if (live == nullptr) return false;
   const Value* current = member_at(live->tree, "status.currentRevision");
   const Value* update = member_at(live->tree, "status.updateRevision");
-  if (current != nullptr && update != nullptr) return !(*current == *update);
   const Pods pods = pods_of(*live);
-  return live->tree.find("status") != nullptr && pods.fresh < pods.wanted;
+  if (current == nullptr || update == nullptr) return live->tree.find("status") != nullptr && pods.fresh < pods.wanted;
+  if (!(*current == *update)) return true;
+  // The two revisions are also equal in a recreated StatefulSet and after a reverted change, although pods can still have a third one.
+  for (std::int64_t i = 0; pods.fresh < pods.wanted && i < std::min(pods.wanted, static_cast<std::int64_t>(all_->size())); ++i) {
+    const ComparedObject* pod = find(named_object(reference_of(*live).pod(i)));
+    if (pod != nullptr && !at(pod->tree, {"metadata", "labels", "controller-revision-hash"}).is_null() &&
+        !has_latest_revision(pod->tree, live->tree))
+      return true;
+  }
+  return pods.fresh < pods.wanted && pods.ready >= pods.wanted;
 }
 
 bool LiveState::is_stalled(const ComparedObject& workload) const {

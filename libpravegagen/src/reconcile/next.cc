@@ -40,12 +40,25 @@ void keep_operator_marks(const Value& live, Value& rendered) {
   }
 }
 
+// Owner references are copied from live objects, whose keys a client can have reordered.
+std::string canonical_text(Value object) {
+  if (items(at(object, {"metadata", "ownerReferences"})).empty()) return compact_json(object);
+  for (Value& owner : member_at(object, "metadata.ownerReferences")->items()) {
+    Value ordered;
+    for (const std::string_view key : {"apiVersion", "kind", "name", "uid", "controller", "blockOwnerDeletion"}) {
+      if (const Value* field = owner.find(key)) ordered.set(key, *field);
+    }
+    owner = std::move(ordered);
+  }
+  return compact_json(object);
+}
+
 class Stepper {
  public:
   Stepper(NextInput input, Diagnostics& diagnostics) : input_(std::move(input)), diagnostics_(diagnostics), progress_(input_.progress) {
     input_.seen.policy.accepts_missing_pods = std::ranges::count(input_.options.accepted, kAcceptMissingPods) > 0;
     std::string text;
-    for (const ComparedObject& object : input_.rendered) text += compact_json(object.tree);
+    for (const ComparedObject& object : input_.rendered) text += canonical_text(object.tree);
     rendered_digest_ = checksum(text);
     const CompileOptions& options = input_.options;
     const std::string target = checksum(concat({rendered_digest_, input_.request_id, join(options.restart, ","), ";",
