@@ -126,6 +126,8 @@ rolled_out() {
     not_yet "Pods up-to-date: $((updated)), ready: $((available)) of $desired"
   elif [[ $1 == deployment/* ]] && ((running > updated)); then
     not_yet 'Old pods are still running'
+  else
+    preconditions
   fi
 }
 

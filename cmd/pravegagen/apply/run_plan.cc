@@ -112,6 +112,11 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   if (replan) {
     Transport cluster(session);
     const Value rest = replan();
+    const Value::List& blockers = items(at(rest, "blockers"));
+    if (!blockers.empty()) {
+      throw Stopped(kDifferences, pvg::concat({"all stages have run, but the cluster does not match the input: ",
+                                               blockers.front().text_at("object"), ": ", blockers.front().text_at("message")}));
+    }
     const std::string changed = known.first_changed(execution_of(rest).tasks(), cluster);
     if (!changed.empty()) {
       throw Stopped(kDifferences, "all stages have run, but another program has changed " + changed +
@@ -136,6 +141,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const Replan replan = teardown ? Replan() : [&] {
     pravegagen::Options rest = options;
     rest.restart = rest.replace = {};
+    rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
     if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
     return parse_json(std::string(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest).output()));

@@ -61,7 +61,7 @@ class TaskRunner {
     session_.display().print_output(reply.errors);
     if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
     failures_ = 0;
-    known_.record(parse_json(std::move(reply.output)));
+    known_.record(outcome.writes.front(), parse_json(std::move(reply.output)));
     return true;
   }
 

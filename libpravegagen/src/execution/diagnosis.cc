@@ -49,6 +49,15 @@ void KnownContent::record(const Value& object) {
   digests_[content_key(object)] = content_digest(object);
 }
 
+void KnownContent::record(const Write& write, const Value& stored) {
+  if (write.verb != Write::Verb::patch || is_known(write.live)) record(stored);
+}
+
+bool KnownContent::is_known(const Value& live) const {
+  const auto found = digests_.find(content_key(live));
+  return found != digests_.end() && found->second == content_digest(live);
+}
+
 std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster& cluster) const {
   for (const Task& task : tasks) {
     const Action& action = task.action;
@@ -61,8 +70,7 @@ std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster&
     for (const ObjectRef& object : written) {
       if (object.kind == "Job" || object.kind == "Pod") continue;
       const Value live = cluster.find(object);
-      const auto known = digests_.find(content_key(live));
-      if (live.is_null() ? action.is<op::Apply>() : known == digests_.end() || known->second != content_digest(live)) return object.title();
+      if (live.is_null() ? action.is<op::Apply>() : !is_known(live)) return object.title();
     }
   }
   return {};

@@ -25,10 +25,14 @@ class KnownContent {
  public:
   // The value is an object or a List.
   void record(const Value& object);
+  // A patch keeps the changes of other programs, so its result is recorded only if there were none.
+  void record(const Write& write, const Value& stored);
   // Returns the title of an object that the tasks write and that another program has changed, or an empty string.
   [[nodiscard]] std::string first_changed(const std::vector<Task>& tasks, Cluster& cluster) const;
 
  private:
+  [[nodiscard]] bool is_known(const Value& live) const;
+
   std::map<std::string, std::string> digests_;
 };
 

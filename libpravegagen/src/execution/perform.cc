@@ -145,7 +145,7 @@ class ActionRun {
     return is_pod_ready(object_) && (observed == 0 || observed >= generation_of(object_)) ? Outcome() : wait_for(target_, "is not ready");
   }
 
-  Outcome operator()(const op::AwaitRollout& /*one*/) { return read() ? check_rollout(object_) : missing_object(target_); }
+  Outcome operator()(const op::AwaitRollout& /*one*/) { return read() ? guarded(check_rollout(object_)) : missing_object(target_); }
 
   Outcome operator()(const op::AwaitPods& one) {
     return check_pods(target_.namespace_, {target_.name, one.replicas, one.strict}, cluster_, policy_);

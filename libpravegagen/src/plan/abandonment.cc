@@ -81,8 +81,14 @@ class Abandonment {
     // A stopped bookie can have replicas that the checks of a rollout or of a removal wait for, so it starts first.
     const bool has_retired = restorable < desired_replicas(wanted.tree);
     std::int64_t count = pods;
-    if (std::min(restorable, with_claims) > pods && (has_retired || !drained.empty() || (pods > 0 && changes_template(wanted)))) {
-      count = std::min(restorable, with_claims);
+    if (has_retired || !drained.empty() || (pods > 0 && changes_template(wanted)))
+      count = std::max(pods, std::min(restorable, with_claims));
+    // If the last check has failed, the bookie can still have its cookie and the only replica of a ledger. It must run to be drained.
+    for (std::int64_t i = restorable; i < std::min(with_claims, desired_replicas(wanted.tree)); ++i) {
+      const ComparedObject* job = ServerPod{set, i}.live_job(live_, "retire");
+      if (job != nullptr && is_condition_true(job->tree, "Failed")) count = std::max(count, i + 1);
+    }
+    if (count > pods) {
       stage.actions.emplace_back(steps::scale(set, count)).preconditions.replicas = {pods};
       stage.notes.emplace_back("The stopped bookies start with their existing PVCs and data.");
     }

@@ -94,8 +94,9 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
   const bool was_retired = is_retired(pod, live);
   add_mark(pod, was_retired ? kDecommissioned : kDraining, actions);
   delete_live_jobs(pod, {"restore", "retire"}, live, actions);
-  if (was_retired)
-    stage.notes.emplace_back("This bookie returned after its decommission. It cannot keep its volumes, because its cookie can be deleted.");
+  if (was_retired && has_pod)
+    stage.notes.emplace_back(
+        "This bookie returned after its decommission. It cannot keep its volumes, because its cookie may be deleted already.");
   if (has_pod) {
     stage.notes.emplace_back(
         "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before it "

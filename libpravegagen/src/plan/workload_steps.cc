@@ -118,6 +118,7 @@ void add_gate(const ComparedObject& workload, bool updates_itself, std::optional
     stage.gates.push_back(steps::replace_pods(workload, replicas.value_or(1), steps::PodOrder::last_first));
   } else {
     stage.gates.push_back(steps::rolled_out(workload));
+    if (replicas) stage.gates.back().preconditions.replicas = {*replicas};
   }
 }
 

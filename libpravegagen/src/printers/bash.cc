@@ -192,7 +192,7 @@ class ActionText {
   }
 
   void print(const op::AwaitRollout& /*one*/) {
-    poll("rolled_out", {name_});
+    guarded("rolled_out", {name_});
     show({"rollout", "status", name_});
   }
 

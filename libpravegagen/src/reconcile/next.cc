@@ -75,7 +75,7 @@ class Stepper {
     out->origin = origin;
     if (out->state == State::read) return std::move(*out);
     if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
-    progress_.set("execution", plan_.saved());
+    progress_.set("execution", out->state == State::done ? Value() : plan_.saved());
     out->has_finished_plan = has_finished();
     out->tolerated = at(progress_, "tolerated");
     out->progress = std::move(progress_);
