@@ -13,14 +13,14 @@ namespace {
 
 Value write_with_body(std::string_view verb, const Value& object, Value body, std::string_view field_manager) {
   return Value::map({{"verb", verb},
-                     {"object", reference_to(object)},
+                     {"object", reference_value(object)},
                      {"body", std::move(body)},
                      {"fieldManager", field_manager.empty() ? "pravegagen" : field_manager}});
 }
 
 }  // namespace
 
-Value reference_to(const Value& object) {
+Value reference_value(const Value& object) {
   Value out = Value::map({{"apiVersion", object.text_at("apiVersion")}, {"kind", object.text_at("kind")}});
   for (const std::string_view member : {"namespace", "name", "uid"}) {
     if (!metadata_text(object, member).empty()) out.set(member, metadata_text(object, member));
@@ -62,7 +62,7 @@ Value request_value(const execution::Write& write) {
     case Verb::remove: out.set("verb", "delete"); break;
     case Verb::exec: out.set("verb", "exec"); break;
   }
-  out.set("object", reference_to(write.live));
+  out.set("object", reference_value(write.live));
   return out;
 }
 

@@ -10,7 +10,7 @@
 namespace pvg {
 
 // Returns the apiVersion, kind, namespace, name and UID of an object.
-[[nodiscard]] Value reference_to(const Value& object);
+[[nodiscard]] Value reference_value(const Value& object);
 
 // Adds the UID to a patch or manifest, so that the write fails if the object has been replaced. With `is_exclusive`, it also adds the
 // resourceVersion, so that the write fails if the object has changed since it was read.

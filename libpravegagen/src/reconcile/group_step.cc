@@ -16,7 +16,7 @@ namespace pvg::reconcile {
 namespace {
 
 Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message) {
-  return Value::map({{"object", reference_to(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
+  return Value::map({{"object", reference_value(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
 }
 
 // An upstream operator that starts again drops our status fields, or restores its finalizer.

@@ -114,7 +114,7 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
         return concat({object.kind, "/", object.name, " belongs to ", controller.text_at("kind"), "/", controller.text_at("name"),
                        " with UID ", controller.text_at("uid")});
       }
-      Value owner = reference_to(object.node->origin->root);
+      Value owner = reference_value(object.node->origin->root);
       owner.erase("namespace");
       owner.set("controller", true);
       owner.set("blockOwnerDeletion", true);
