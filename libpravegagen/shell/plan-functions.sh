@@ -109,6 +109,16 @@ is_still_unready() {
   waiting=
 }
 
+# Usage: is_drained POD JOB
+is_drained() {
+  local began state created became
+  read_fields '{.metadata.creationTimestamp}' "$2"
+  began=$fields
+  read_fields '{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status},{.metadata.creationTimestamp},{.status.conditions[?(@.type=="Ready")].lastTransitionTime}' "$1"
+  IFS=, read -r state created became <<<"$fields"
+  if [[ $state == True && ($created > $began || $became > $began) ]]; then abort "$1 can have become writable since its drain began. Run this stage again."; fi
+}
+
 dry_run() {
   kube apply --server-side --force-conflicts --dry-run=server -f - <<<"$1" >/dev/null || abort 'The API server rejects the replacement, so the object was not deleted.'
 }

@@ -17,6 +17,7 @@
 #include "io/inputs.h"
 #include "io/old_state.h"
 #include "operations/stages.h"
+#include "printers/stage_text.h"
 #include "text/printable.h"
 #include "text/trim.h"
 
@@ -109,7 +110,8 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
   run_stages(session, plan, accepts_missing_pods(options), known);
-  if (replan) {
+  // Only waits follow the confirmed plan. Any other remaining work needs a new confirmation.
+  while (replan) {
     Transport cluster(session);
     const Value rest = replan();
     const Value::List& blockers = items(at(rest, "blockers"));
@@ -122,6 +124,9 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
       throw Stopped(kDifferences, "all stages have run, but another program has changed " + changed +
                                       " in the meantime\nTo continue, run the same command again.");
     }
+    const pvg::Stages waits = waits_for_failed_pods(execution_of(rest).tasks(), cluster);
+    if (waits.stages.empty()) break;
+    run_stages(session, stages_value(waits), false, known);
   }
   print_messages("All stages are complete.\n");
   return kSuccess;

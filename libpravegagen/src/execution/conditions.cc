@@ -96,6 +96,12 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
     }
   }
   if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);
+  if (const std::optional<DrainedPod>& drained = required.drained_pod) {
+    const Value job = cluster.find({"batch/v1", "Job", namespace_, drained->job});
+    if (has_started_since(cluster.find({"v1", "Pod", namespace_, drained->pod}), job)) {
+      return {Verdict::outdated, "Pod/" + drained->pod + " can have become writable since its drain began"};
+    }
+  }
   for (const ReadyPods& pods : required.ready_pods) {
     if (Outcome out = check_pods(namespace_, pods, cluster, policy); !is_met(out)) return out;
   }

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "execution/conditions.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -42,6 +44,23 @@ Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::functi
   if (std::ssize(pods) >= (target.kind == "Job" ? 1 : desired_replicas(owner)) || !std::ranges::all_of(pods, is_pod_ready)) return {};
   const std::vector<Value> failures = events(concat({"reason=FailedCreate,involvedObject.uid=", metadata_text(owner, "uid")}));
   return failures.empty() ? Obstacle() : Obstacle{concat({"FailedCreate: ", failures.back().text_at("message")}), true};
+}
+
+Stages waits_for_failed_pods(const std::vector<Task>& tasks, Cluster& cluster) {
+  Stage stage;
+  stage.title = "Wait for the pods that failed during the plan";
+  for (const Task& task : tasks) {
+    if (!task.action.is<op::AwaitRollout>() && !task.action.is<op::ReplacePods>()) continue;
+    const ObjectRef& name = task.action.object;
+    const Value workload = cluster.find(name);
+    const ReadyPods pods{name.name, desired_replicas(workload), true};
+    if (name.kind == "StatefulSet" && !is_met(check_pods(name.namespace_, pods, cluster, {})))
+      stage.gates.push_back(steps::none_missing(name.namespace_, pods));
+    if (task.action.is<op::AwaitRollout>() && !is_met(check_rollout(workload))) stage.gates.push_back(task.action);
+  }
+  Stages out;
+  if (!stage.gates.empty()) out.stages.push_back(std::move(stage));
+  return out;
 }
 
 void KnownContent::record(const Value& object) {

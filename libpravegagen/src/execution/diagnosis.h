@@ -20,6 +20,9 @@ struct Obstacle {
 [[nodiscard]] Obstacle find_obstacle(const Action& action, Cluster& cluster,
                                      const std::function<std::vector<Value>(const std::string&)>& events);
 
+// Returns a plan that only waits for those workloads of the tasks that have a pod down. It has no stage if there are none.
+[[nodiscard]] Stages waits_for_failed_pods(const std::vector<Task>& tasks, Cluster& cluster);
+
 // Remembers the content of objects as they were planned or written, to tell the changes of other programs from those of admission webhooks.
 class KnownContent {
  public:

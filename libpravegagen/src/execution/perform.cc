@@ -51,8 +51,11 @@ class ActionRun {
         if (live.text_at("kind") == name.kind && metadata_text(live, "name") == name.name) request.live = live;
       }
       if (is_being_deleted(request.live)) return wait_for(name, "is still being deleted");
-      const bool sets_count = name.kind == "StatefulSet" && !at(manifest, {"spec", "replicas"}).is_null();
-      if (sets_count && desired_replicas(request.live) > desired_replicas(manifest)) return unexpected_count(request.live);
+      // A plan applies these kinds only to create them. An update has other preconditions, and can involve immutable fields.
+      const bool is_created = name.kind == "Service" || is_workload(named_object(name));
+      if (is_created && !request.live.is_null() && !difference_of(request.live, manifest).is_null()) {
+        return {Verdict::outdated, name.title() + " was created by another program"};
+      }
       out.writes.push_back(std::move(request));
     }
     return guarded(std::move(out));
@@ -61,7 +64,7 @@ class ActionRun {
   Outcome operator()(const op::Change& one) {
     if (!read()) return missing_object(target_);
     const Value& manifest = one.manifests.objects.front();
-    Write request{Write::Verb::update, object_, manifest, one.manifests.field_manager, difference_to(manifest)};
+    Write request{Write::Verb::update, object_, manifest, one.manifests.field_manager, difference_of(object_, manifest)};
     if (!request.difference.is_null()) return guarded(writing(std::move(request)));
     return policy_.updates_unchanged ? writing(std::move(request)) : Outcome();
   }
@@ -183,18 +186,18 @@ class ActionRun {
   }
 
   // The patch starts from the live object without the fields that the cluster has chosen, so it does not touch those.
-  [[nodiscard]] Value difference_to(const Value& manifest) const {
-    std::vector<ComparedObject> current = {named_object(target_)};
+  [[nodiscard]] Value difference_of(const Value& live, const Value& manifest) const {
+    std::vector<ComparedObject> current = {named_object(reference_of(live))};
     std::vector<ComparedObject> desired = current;
     desired.front().tree = manifest;
-    Value& tree = current.front().tree = object_;
+    Value& tree = current.front().tree = live;
     strip_server_fields(tree, manifest);
     // The annotation stays if the restart is still to come. Otherwise, this change replaces all pods, which completes the restart.
     if (Value* annotations = precedes_restart_ ? member_at(tree, "metadata.annotations") : nullptr) annotations->erase(kRestartAnnotation);
     if (metadata_text(manifest, "namespace").empty()) tree.find("metadata")->erase("namespace");
     if (filled_differences(current, desired).empty()) return {};
     tree.find("metadata")->erase("finalizers");
-    return merge_patch(tree, with_finalizers(object_, manifest));
+    return merge_patch(tree, with_finalizers(live, manifest));
   }
 
   Outcome remove(std::string_view propagation, const op::Delete& options) {

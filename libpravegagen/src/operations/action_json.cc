@@ -61,6 +61,7 @@ class ActionFields {
   }
   void describe(ReadyPods& one) { field("statefulSet", one.set).field("replicas", one.replicas).flag("strict", one.strict); }
   void describe(RemovedPod& one) { field("statefulSet", one.set).field("ordinal", one.ordinal); }
+  void describe(DrainedPod& one) { field("pod", one.pod).field("job", one.job); }
   void describe(Upgrade& one) { field("image", one.image).nested("object", one.workload); }
   void describe(std::int64_t& one) {
     if (!reads_) json_ = one;
@@ -70,6 +71,7 @@ class ActionFields {
     nested("replicas", one.replicas);
     nested("readyPods", one.ready_pods);
     nested("removedPod", one.removed_pod);
+    nested("drainedPod", one.drained_pod);
     nested("unfinishedUpgrade", one.unfinished_upgrade);
     field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run);
   }

@@ -124,6 +124,11 @@ struct RemovedPod {
   std::int64_t ordinal = 0;
 };
 
+struct DrainedPod {
+  std::string pod = {};
+  std::string job = {};
+};
+
 struct Upgrade {
   ObjectRef workload = {};
   std::string image = {};
@@ -135,6 +140,7 @@ struct Preconditions {
   std::vector<ReadyPods> ready_pods = {};   // The write waits for these pods.
   // The plan is outdated if the StatefulSet includes this pod again. A write to a PVC also waits until the pod is deleted.
   std::optional<RemovedPod> removed_pod = {};
+  std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has started since this Job was created.
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.
   std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.

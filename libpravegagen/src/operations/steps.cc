@@ -146,8 +146,11 @@ Action delete_broken(const ComparedObject& set, std::int64_t replicas) {
 
 Action replace_pods(const ComparedObject& set, std::int64_t replicas, PodOrder order) {
   const bool descends = order == PodOrder::last_first;
-  return action_on("Replace the outdated pods of", set, concat({" one at a time, ", descends ? "highest" : "lowest", " ordinal first"}),
-                   op::ReplacePods{replicas, descends && replicas > 0 ? replicas - 1 : 0});
+  Action out =
+      action_on("Replace the outdated pods of", set, concat({" one at a time, ", descends ? "highest" : "lowest", " ordinal first"}),
+                op::ReplacePods{replicas, descends && replicas > 0 ? replicas - 1 : 0});
+  if (!at(set.tree, {"spec", "replicas"}).is_null()) out.preconditions.replicas = {replicas};
+  return out;
 }
 
 Action skip_if_gone(const ComparedObject& object, std::string_view why) {

@@ -66,14 +66,16 @@ bool may_be_stuck(const ServerPod& pod, const LiveState& live) {
 
 void drain_and_stop(const ServerPod& pod, std::vector<ReadyPods> remaining, const LiveState& live, std::vector<Action>& actions) {
   delete_live_jobs(pod, {"decommission"}, live, actions);
-  // A pod that was created after its drain is writable again.
+  // A restart makes a bookie writable again.
   const ComparedObject* previous = pod.live_job(live, "drain");
   const ComparedObject* running = pod.live_pod(live);
-  const bool is_stale =
-      previous != nullptr && running != nullptr && is_condition_true(previous->tree, "Complete") && is_created_before(*previous, *running);
-  run_server_job(drain_job(pod), "makes " + pod.name() + " read-only and copies its ledgers to other bookies", is_stale, actions);
+  const bool is_stale = previous != nullptr && running != nullptr && is_condition_true(previous->tree, "Complete") &&
+                        has_started_since(running->tree, previous->tree);
+  const ComparedObject job = drain_job(pod);
+  run_server_job(job, "makes " + pod.name() + " read-only and copies its ledgers to other bookies", is_stale, actions);
   guard::scale_down(pod.set, pod.ordinal + 1, pod.ordinal, actions);
   actions.back().preconditions.ready_pods = std::move(remaining);
+  actions.back().preconditions.drained_pod = {pod.name(), job.name};
 }
 
 Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const LiveState& live) {

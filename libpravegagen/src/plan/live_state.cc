@@ -76,7 +76,16 @@ std::string LiveState::unsettled(const ComparedObject& workload) const {
   if (!pods.is_seen) return "Kubernetes has not started to roll out the latest change";
   if (pods.fresh < pods.wanted && is_between_revisions(workload)) return counted(pods.fresh, pods.wanted, "up-to-date");
   if (pods.ready < pods.wanted) return counted(pods.ready, pods.wanted, "ready");
-  return {};
+  return has_terminating_pod(*live) ? "a pod is terminating" : "";
+}
+
+bool LiveState::has_terminating_pod(const ComparedObject& set) const {
+  for (std::int64_t i = 0; set.kind == "StatefulSet" && i < desired_replicas(set.tree); ++i) {
+    const ComparedObject* pod = find(named_object(reference_of(set).pod(i)));
+    if (pod == nullptr) break;
+    if (is_being_deleted(pod->tree)) return true;
+  }
+  return false;
 }
 
 bool LiveState::is_between_revisions(const ComparedObject& workload) const {

@@ -24,6 +24,8 @@ class LiveState {
 
   // "1 of 5 pods is up-to-date", "3 of 5 pods are ready"; empty when its last change is through.
   [[nodiscard]] std::string unsettled(const ComparedObject& workload) const;
+  // The status of a StatefulSet counts such a pod as ready until it has stopped.
+  [[nodiscard]] bool has_terminating_pod(const ComparedObject& set) const;
   // Whether some of its pods are of the revision before the last one.
   [[nodiscard]] bool is_between_revisions(const ComparedObject& workload) const;
   // Whether no pod is ready, or an unfinished rollout has a pod that is not ready.

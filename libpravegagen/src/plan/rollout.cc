@@ -300,6 +300,8 @@ class RolloutPlanner {
     if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
     const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
     add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
+    if (state_.live.has_terminating_pod(workload))
+      stage.gates.push_back(steps::none_missing(workload.namespace_, {workload.name, replicas, true}));
     state_.out.stages.push_back(std::move(stage));
   }
 
