@@ -436,8 +436,60 @@ export interface Action {
   until?: "deleted" | "Complete" | "Ready" | "replicas" | "updatedReplicas" | "readyReplicas" | "rolledOut" | "noneMissing";
   /** For the condition noneMissing. If true, its exceptions do not apply: every pod must exist and be ready. */
   strict?: boolean;
+  /** For the condition Complete, the longest time for which the Job may run. */
+  timeoutSeconds?: number;
+  /** For patch. Skip the patch if the StatefulSet has at most this many replicas. Otherwise, add its resourceVersion to the patch. */
+  scalesDownTo?: number;
+  /** For apply and change, a ConfigMap as NAMESPACE/NAME. Copy its meta.helm.sh annotations to the manifests. */
+  helmReleaseFrom?: string;
+  /** If true, reverting the input does not undo this action. */
+  irreversible?: boolean;
+  /** Conditions to read directly before each write of the action, and during its wait. Names refer to the namespace of the action. */
+  preconditions?: Preconditions;
   /** The condition type that indicates failure. If this condition is True, stop waiting and report an error. */
   failed?: "Failed";
+}
+
+/** Conditions to read directly before each write of the action, and during its wait. Names refer to the namespace of the action. */
+export interface Preconditions {
+  /** Stop unless spec.replicas of the object is one of these values. */
+  replicas?: number[];
+  /** Wait for the condition noneMissing of each StatefulSet. */
+  readyPods?: ReadyPods[];
+  /** Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist. */
+  removedPod?: RemovedPod;
+  /** Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again. */
+  drainedPod?: DrainedPod;
+  /** Stop if the pod with this name is ready. */
+  unreadyPod?: string;
+  /** Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it. */
+  dryRun?: Record<string, unknown>;
+  /** Stop the rollback if all pods of the workload run this image and are ready. */
+  unfinishedUpgrade?: UnfinishedUpgrade;
+}
+
+export interface ReadyPods {
+  statefulSet: string;
+  replicas: number;
+  strict?: boolean;
+}
+
+/** Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist. */
+export interface RemovedPod {
+  statefulSet: string;
+  ordinal: number;
+}
+
+/** Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again. */
+export interface DrainedPod {
+  pod: string;
+  job: string;
+}
+
+/** Stop the rollback if all pods of the workload run this image and are ready. */
+export interface UnfinishedUpgrade {
+  image: string;
+  object: Record<string, unknown>;
 }
 
 /** The status that an operator would write into a custom resource. */

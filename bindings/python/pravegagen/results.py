@@ -364,7 +364,51 @@ class Action(Record):
     script: Optional[str]
     until: Optional[Literal["deleted", "Complete", "Ready", "replicas", "updatedReplicas", "readyReplicas", "rolledOut", "noneMissing"]]  #: The condition that a wait operation waits for.
     strict: Optional[bool]  #: For the condition noneMissing. If true, its exceptions do not apply: every pod must exist and be ready.
+    timeoutSeconds: Optional[int]  #: For the condition Complete, the longest time for which the Job may run.
+    scalesDownTo: Optional[int]  #: For patch. Skip the patch if the StatefulSet has at most this many replicas. Otherwise, add its resourceVersion to the patch.
+    helmReleaseFrom: Optional[str]  #: For apply and change, a ConfigMap as NAMESPACE/NAME. Copy its meta.helm.sh annotations to the manifests.
+    irreversible: Optional[bool]  #: If true, reverting the input does not undo this action.
+    preconditions: Optional[Preconditions]  #: Conditions to read directly before each write of the action, and during its wait. Names refer to the namespace of the action.
     failed: Optional[Literal["Failed"]]  #: The condition type that indicates failure. If this condition is True, stop waiting and report an error.
+
+
+class Preconditions(Record):
+    """Conditions to read directly before each write of the action, and during its wait. Names refer to the namespace of the action."""
+
+    replicas: Optional[list[int]]  #: Stop unless spec.replicas of the object is one of these values.
+    readyPods: Optional[list[ReadyPods]]  #: Wait for the condition noneMissing of each StatefulSet.
+    removedPod: Optional[RemovedPod]  #: Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist.
+    drainedPod: Optional[DrainedPod]  #: Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again.
+    unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
+    dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
+    unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.
+
+
+class ReadyPods(Record):
+    statefulSet: str
+    replicas: int
+    strict: Optional[bool]
+
+
+class RemovedPod(Record):
+    """Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist."""
+
+    statefulSet: str
+    ordinal: int
+
+
+class DrainedPod(Record):
+    """Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again."""
+
+    pod: str
+    job: str
+
+
+class UnfinishedUpgrade(Record):
+    """Stop the rollback if all pods of the workload run this image and are ready."""
+
+    image: str
+    object: dict[str, Any]
 
 
 class ResourceStatus(Record):
