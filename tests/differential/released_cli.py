@@ -10,6 +10,13 @@ CORRECTIONS = {
     # `status` exits with 5 while too few bookies are writable. The case passes that code to jq, which fails and ends the case early.
     "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
 }
+# These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
+OUTDATED_STUBS = {
+    # Scripts now read the cluster before each destructive step. Tests with the in-memory cluster replace these cases.
+    "plan-restart-resumes", "plan-rollback-check", "plan-skipped-decommission", "teardown-without-ensemble",
+    # The Jobs now reject output that lacks their own log format. tests/cli/jobs replaces this case.
+    "plan-bookie-jobs",
+}
 
 
 def load_runner():
@@ -65,7 +72,8 @@ def replay(tool, cases):
     runner = cli.Runner(tool)
     for path in sorted(cases.glob("*.case")):
         successor = CLI_TESTS / "cases" / path.name
-        if path.stem not in CORRECTIONS and successor.exists() and successor.read_bytes() == path.read_bytes():
+        is_unchanged = successor.exists() and successor.read_bytes() == path.read_bytes()
+        if path.stem in OUTDATED_STUBS or (is_unchanged and path.stem not in CORRECTIONS):
             continue
         _, sections = cli.parse(path.read_text(encoding="utf-8"))
         current = runner.run(sections)
