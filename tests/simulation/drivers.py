@@ -140,7 +140,7 @@ class Reconcile(Next):
             if approval := re.search(r"(pravegagen.io/approve)=(\w+)", message):
                 world.cluster.patch(*ZK, {"metadata": {"annotations": {approval[1]: approval[2]}}})
                 world.count_step()
-            elif step["state"] == "blocked" or step.get("stalled"):
+            elif step["state"] == "blocked" or (step.get("stalled") and (error or step["state"] == "wait")):
                 resources = [world.cluster.get(*key) for key in (ZK, BK, PV)]
                 reasons = {condition.get("reason") for one in resources for condition in at(one, "status", "conditions") or ()}
                 return Outcome("rejected" if reasons & {"DataLoss", "Forbidden"} else "blocked", message)

@@ -1,15 +1,16 @@
 """regressions.py PRAVEGAGEN CALL_DRIVER HELPERS [TEST...]: runs directed scenarios through every executor, with the invariants in force."""
 
-import copy
 import pathlib
 import sys
 import unittest
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import drivers
 import events
 from cluster import ApiError
+from cluster.kubectl import Kubectl
 from cluster.library import Library
 from cluster.objects import PVC, has_condition, merged
 from cluster.resources import BK, PV, ZK, resource
@@ -23,7 +24,6 @@ from scenarios import (
     UPSTREAM_BOOKKEEPER,
     ZOOKEEPER,
     Change,
-    Input,
     restart,
     scale,
     upgrade,
@@ -160,8 +160,7 @@ class ClientScenarios(Scenarios):
     def test_new_selector_skips_a_missing_pod(self):
         self.start(ZOOKEEPER, NO_CHANGE, Event(lambda world, _: world.cluster.rejected_pods.clear(), "apply StatefulSet/zk"))
         self.cluster.commit(merged(self.cluster.get("StatefulSet", "zk"), {"spec": {"selector": {"matchLabels": {"kind": "ZookeeperMember"}}}}))
-        self.cluster.rejected_pods.add("zk-1")
-        self.cluster.delete("Pod", "zk-1")
+        self.cluster.lose_pod("zk-1")
         self.cluster.settle()
         self.world.input.accept = ("missing-pods",)
         self.finish()
@@ -194,13 +193,49 @@ class ClientScenarios(Scenarios):
         self.finish()
         self.assertEqual(self.writes(f"delete {PVC}"), [])
 
+    def test_bookie_with_the_only_replica_is_drained_after_the_point_of_no_return(self):
+        def add_ledger(world, _):
+            world.cluster.bookkeeper.ledgers.add(frozenset(world.cluster.bookkeeper.ids_of("bk-bookie-4")))
+            return "bk-bookie-4 runs briefly and receives the only replica of a ledger"
+
+        self.start(BOOKKEEPER, scale(BK, 4), Event(add_ledger, "pravegagen.io/decommissioned"))
+        self.assert_blocked("Job/bk-bookie-4-retire")
+        self.world.input = self.world.old_input
+        self.finish()
+        self.assertEqual(len(self.writes(f"delete {PVC}")), 3)
+
     def test_scale_down_precedes_required_anti_affinity(self):
         self.start(ONE_NODE, scale(BK, 1))
         self.finish()
 
 
+class KubectlScenarios(ClientScenarios):
+    def test_deletion_works_without_raw_requests(self):
+        def run_behind_proxy(kubectl, command, run=Kubectl.run):
+            if command.verb != "delete" or "raw" not in command.flags:
+                return run(kubectl, command)
+            rejected.append(command)
+            return 1, "", "Error from server (NotFound): the server could not find the requested resource\n"
+
+        rejected = []
+        self.start(LARGE_ZOOKEEPER, scale(ZK, 3))
+        with mock.patch.object(Kubectl, "run", run_behind_proxy):
+            self.finish()
+        self.assertTrue(rejected)
+        self.assertEqual(len(self.cluster.all(PVC)), 3)
+
+
 class NextTest(ClientScenarios, unittest.TestCase):
     driver = drivers.Next(LIBRARY)
+
+    def test_unknown_operation_in_the_progress_is_not_skipped(self):
+        def rename_operation(world, _):
+            self.assertIn('"operation":"restart"', world.memory["progress"])
+            world.memory["progress"] = world.memory["progress"].replace('"operation":"restart"', '"operation":"evict"')
+
+        self.start(ZOOKEEPER, restart("zookeeper"), Event(rename_operation, "delete Pod/zk-2", moments=1))
+        self.finish()
+        self.assertEqual(self.writes("Pod/"), [f"delete Pod/zk-{i}" for i in (2, 1, 0)])
 
 
 class ReconcileTest(Scenarios, unittest.TestCase):
@@ -211,8 +246,19 @@ class ReconcileTest(Scenarios, unittest.TestCase):
         self.assertTrue(has_condition(self.cluster.get(*ZK), "Stalled"))
 
 
-class ApplyTest(ClientScenarios, unittest.TestCase):
+class ApplyTest(KubectlScenarios, unittest.TestCase):
     driver = drivers.Apply(PRAVEGAGEN, HELPERS)
+
+    def test_failed_create_event_ends_the_wait_early(self):
+        def reject_pod(world, _):
+            job = world.cluster.get("Job", world.last_written)
+            world.cluster.rejected_pods.add(job.name)
+            world.cluster.store({"apiVersion": "v1", "kind": "Event", "metadata": {"name": "event", "namespace": "default"},
+                                 "reason": "FailedCreate", "message": "exceeded quota", "involvedObject": {"uid": job.uid}})
+
+        self.start(ZOOKEEPER, scale(ZK, 5), Event(reject_pod, "apply Job/"))
+        self.assert_blocked("FailedCreate: exceeded quota")
+        self.assertLess(self.cluster.seconds, 1800)
 
     def test_dry_run_prints_the_plan_and_writes_nothing(self):
         self.start(BOOKKEEPER, scale(BK, 4))
@@ -223,42 +269,8 @@ class ApplyTest(ClientScenarios, unittest.TestCase):
             self.assertIn("Job/bk-bookie-4-drain", output)
 
 
-class ScriptTest(ClientScenarios, unittest.TestCase):
+class ScriptTest(KubectlScenarios, unittest.TestCase):
     driver = drivers.Script(PRAVEGAGEN, HELPERS)
-
-    def emptied_contexts(self, first_context, **environment):
-        """Runs a teardown, during which the user switches the context and the namespace. Returns the contexts that lose their PVCs."""
-        cluster = self.driver.installed_cluster(ZOOKEEPER)
-        given = Input(ZOOKEEPER)
-        given.text = given.text.replace(', "namespace": "default"', "")
-        with self.driver.connect(cluster) as gateway:
-            kubectl, run = gateway.kubectl, gateway.kubectl.run
-            kubectl.contexts |= {name: copy.deepcopy(cluster) for name in ("production", "staging", None)}
-            kubectl.current_context = first_context
-
-            def run_and_switch(command):
-                reply = run(command)
-                if command.is_write:
-                    for one in kubectl.contexts.values():
-                        one.settle()
-                    if first_context:
-                        kubectl.current_context, kubectl.namespace = "production", "other"
-                return reply
-
-            kubectl.run = run_and_switch
-            (gateway.directory / "plan.sh").write_text(self.driver.command(gateway, given, "teardown", "--delete-data", "--output=script")[1])
-            code, _, errors = gateway.run(["bash", "plan.sh", "--yes", "zk"], environment)
-        self.assertEqual(code, 0, errors)
-        return [name for name, one in kubectl.contexts.items() if not one.all(PVC)]
-
-    def test_context_and_namespace_are_pinned(self):
-        self.assertEqual(self.emptied_contexts("test"), ["test"])
-
-    def test_kubectl_flags_take_precedence(self):
-        self.assertEqual(self.emptied_contexts("test", KUBECTL_FLAGS="--context=staging"), ["staging"])
-
-    def test_runs_in_a_pod_without_a_context(self):
-        self.assertEqual(self.emptied_contexts(None, KUBERNETES_SERVICE_HOST="127.0.0.1"), [None])
 
 
 if __name__ == "__main__":

@@ -294,7 +294,7 @@ class OperatorTest(LoopTest):
         before = self.cluster.uids("Pod")
         self.annotate(ZK, "restart", "true")
         self.run_until(lambda _: self.cluster.uids("Pod").get("zk-2", before["zk-2"]) != before["zk-2"])
-        self.cluster.fail_pod("zk-0")
+        self.cluster.lose_pod("zk-0")
         for _ in range(10):
             self.step()
         self.assertEqual(self.cluster.uids("Pod")["zk-1"], before["zk-1"])

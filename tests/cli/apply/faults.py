@@ -8,7 +8,7 @@ class FaultyCluster(Cluster):
     def __init__(self):
         super().__init__()
         self.deleted = []
-        self.failing_pod = None  # This pod crashes as soon as the next deleted pod has been recreated.
+        self.lost_pod = None  # This pod is missing as soon as the next deleted pod has been recreated.
 
     def write(self, request):
         result = super().write(request)
@@ -17,9 +17,9 @@ class FaultyCluster(Cluster):
         # The controllers react at once, so that the tests that use the real clock need no pauses.
         while self.tick(0):
             pass
-        if request["verb"] == "delete" and self.failing_pod:
-            self.fail_pod(self.failing_pod)
-            self.failing_pod = None
+        if request["verb"] == "delete" and self.lost_pod:
+            self.lose_pod(self.lost_pod)
+            self.lost_pod = None
         return result
 
 

@@ -239,12 +239,12 @@ class ApplyTest(unittest.TestCase):
         self.put("no-pause.jsonnet", OVERLAY)
         self.expect(0, "apply", no_pause)
         self.cluster.deleted.clear()
-        self.cluster.failing_pod = "zk-0"
+        self.cluster.lost_pod = "zk-0"
         errors = self.expect(1, "apply", "--yes", "--restart=zookeeper", "--timeout=2m", no_pause)[1]
         self.assertIn("    Pod/zk-0 is not ready", errors)
         self.assertIn("timed out after 2m", errors)
         self.assertEqual(self.cluster.deleted, ["Pod/zk-2"])
-        self.cluster.failed_pods.clear()
+        self.cluster.rejected_pods.clear()
         self.cluster.settle()
         self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
         self.assertEqual(self.cluster.deleted, ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])

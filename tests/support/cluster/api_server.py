@@ -124,6 +124,8 @@ class ApiServer:
             metadata = {"uid": f"uid-{self.version + 1:05}", **metadata, "generation": 1, "creationTimestamp": self.now()}
             if obj["kind"] == PVC:
                 metadata["finalizers"] = [PVC_PROTECTION]
+            if obj["kind"] == "Job":
+                obj = merged(obj, {"spec": {"selector": {"matchLabels": {"batch.kubernetes.io/controller-uid": metadata["uid"]}}}})
         else:
             check_preconditions(old, metadata)
             kept = ("uid", "resourceVersion", "creationTimestamp", "deletionTimestamp")

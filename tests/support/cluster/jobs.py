@@ -52,9 +52,11 @@ def decommission(cluster, script, tick):
 
 def restore(cluster, script, tick):
     bookkeeper, pod = cluster.bookkeeper, pod_in(script)
-    if tick >= LAST_TICK:
-        require(bookkeeper.ids_of(pod) & bookkeeper.running(), f"{pod} is not running")
-        bookkeeper.read_only -= bookkeeper.ids_of(pod)
+    current = bookkeeper.ids_of(pod) & bookkeeper.running()
+    if tick < (LAST_TICK if current else 2 * LAST_TICK):
+        return False
+    require(current & bookkeeper.cookies, f"{pod} is not running or has no cookie")
+    bookkeeper.read_only -= current
     return True
 
 

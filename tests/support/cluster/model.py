@@ -52,6 +52,12 @@ class Cluster(ApiServer):
         self.set_status(pod, waiting_status(pod, "CrashLoopBackOff"))
         self.refresh_statuses()
 
+    def lose_pod(self, name):
+        """Deletes a pod, which is not recreated while its name is in rejected_pods."""
+        self.rejected_pods.add(name)
+        self.delete("Pod", name, force=True)
+        self.refresh_statuses()
+
     def refresh_statuses(self):
         for workload in self.workloads():
             if at(workload, "status", "observedGeneration") == workload["metadata"]["generation"]:
