@@ -9,7 +9,7 @@ import convergence
 from cluster import ApiError, Cluster
 from cluster.gateway import Gateway
 from cluster.kubectl import Kubectl
-from cluster.library import perform_write
+from cluster.library import InvalidError, perform_write
 from cluster.objects import at, has_condition
 from cluster.pods import create_nodes
 from cluster.resources import BK, PV, ZK
@@ -80,7 +80,10 @@ class Next(Driver):
 
     def run(self, world):
         while True:
-            step = self.call(world, [world.input.text], **world.input.options())
+            try:
+                step = self.call(world, [world.input.text], **world.input.options())
+            except InvalidError as error:
+                return Outcome("blocked", error.args[0][-1])
             if step["state"] != "write":
                 world.log(f"  {step['state']}: {step.get('message', '')}")
             error = self.perform(world, step, "progress")

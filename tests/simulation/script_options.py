@@ -76,11 +76,13 @@ class ScriptTest(unittest.TestCase):
         self.expect(0, "plan.sh", "--back", "1", DOWNGRADE="accepted")
         self.assertEqual(version(), "0.12.0")
 
-    def test_from_does_not_skip_a_failed_decommission(self):
+    def test_from_deletes_no_claim_while_a_ledger_cannot_be_copied(self):
         self.start(BOOKKEEPER, scale(BK, 4))
-        self.cluster.failing_jobs = ("decommission",)
-        self.expect(1, "plan.sh")
-        self.assertIn("bk-bookie-4-decommission", self.expect(1, "plan.sh", "--from", "2"))
+        events.scale_to(self.world, "bk-bookie", 4)
+        self.cluster.settle()
+        self.cluster.bookkeeper.ledgers.add(frozenset(self.cluster.bookkeeper.ids_of("bk-bookie-4")))
+        for words in ([], ["--from", "2"]):
+            self.assertIn("Cannot copy the ledgers of bk-bookie-4", self.expect(1, "plan.sh", *words))
         self.assertEqual(self.deleted(PVC), [])
 
     def test_from_resumes_the_deletion_of_claims(self):

@@ -239,6 +239,7 @@ class ApplyTest(unittest.TestCase):
         self.put("no-pause.jsonnet", OVERLAY)
         self.expect(0, "apply", no_pause)
         self.cluster.deleted.clear()
+        before = set(self.cluster.uids("Pod").values())
         self.cluster.lost_pod = "zk-0"
         errors = self.expect(1, "apply", "--yes", "--restart=zookeeper", "--timeout=2m", no_pause)[1]
         self.assertIn("    Pod/zk-0 is not ready", errors)
@@ -247,7 +248,8 @@ class ApplyTest(unittest.TestCase):
         self.cluster.rejected_pods.clear()
         self.cluster.settle()
         self.expect(0, "apply", "--yes", "--restart=zookeeper", no_pause)
-        self.assertEqual(self.cluster.deleted, ["Pod/zk-2", "Pod/zk-1", "Pod/zk-0"])
+        self.assertEqual(self.cluster.deleted, ["Pod/zk-2", "Pod/zk-1"])  # The lost pod is new, so it needs no restart.
+        self.assertFalse(before & set(self.cluster.uids("Pod").values()))
 
     def test_survives_a_short_loss_of_the_connection(self) -> None:
         self.kubectl.refusals = 3
