@@ -89,6 +89,10 @@ def lasting_cause(world, outcome):
         live = world.cluster.get(workload["kind"], workload["metadata"]["name"])
         if outcome.state == "rejected" and live and server_of(live) == "zookeeper" and 2 * workload["spec"]["replicas"] <= live["spec"]["replicas"]:
             return "the remaining ZooKeeper members would not be a quorum"
+    for pod in world.change.replace:
+        ensemble = world.cluster.ensemble_of(pod)
+        if ensemble.members and not ensemble.has_quorum() and pod in outcome.message:
+            return "ZooKeeper has lost a volume and its quorum"
     bookkeeper = world.cluster.bookkeeper
     desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
     obtainable = bookkeeper.running() | {bookie for bookie in bookkeeper.intact() if pod_of(bookie) in desired}

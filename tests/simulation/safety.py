@@ -2,6 +2,7 @@
 
 from cluster.objects import PVC, Stored, is_deleting, is_ready, ordinal, pod_names, selects, server_of
 from cluster.workloads import is_parallel, next_pod_to_update
+from convergence import desired_workloads
 
 
 class ViolationError(AssertionError):
@@ -27,6 +28,19 @@ def stopped_pods(world, state, old, new):
     return [pod for pod in pods if is_ready(pod)]
 
 
+def excused_peers(world, stopped, down):
+    """Returns the unready bookies that need not delay the removal of a drained bookie: those that are also leaving or can never start.
+
+    A StatefulSet removes its highest ordinal first, so waiting for them would make it impossible to remove a broken bookie.
+    """
+    bookkeeper = world.cluster.bookkeeper
+    own, running = bookkeeper.ids_of(stopped[0]), bookkeeper.running()
+    if not own or any(ledger & own and not ledger & (running - own) for ledger in bookkeeper.ledgers):
+        return set()
+    desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
+    return {name for name in down if name not in desired or (bookkeeper.ids_of(name) and not bookkeeper.ids_of(name) & bookkeeper.cookies)}
+
+
 def disruption(world, state, old, new):
     """Describes how a write exceeds a PodDisruptionBudget or costs the quorum, if it does."""
     if not (pods := stopped_pods(world, state, old, new)):
@@ -38,6 +52,8 @@ def disruption(world, state, old, new):
         if selects(budget["selector"], pods[0]["metadata"]["labels"]):
             peers = [one for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"])]
             down = [name for one in peers for name in pod_names(one) if not is_ready(state.get(("Pod", name)))]
+            if down and new and stopped[0] not in pod_names(new):
+                down = sorted(set(down) - excused_peers(world, stopped, down))
             if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
                 return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
     if server_of(pods[0]) == "zookeeper":

@@ -70,6 +70,6 @@ def start_pods(cluster):
         elif reason := start(cluster, pod):
             cluster.set_status(pod, waiting_status(pod, reason))
         else:
-            cluster.set_status(pod, {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
+            cluster.set_status(pod, {"phase": "Running", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": cluster.now()}]})
             started.add(pod.name)
     return started

@@ -31,7 +31,9 @@ class Ensemble:
 
     def store_size(self, size):
         """Returns False while the script waits for a quorum."""
-        if not self.serving():
+        publishes_unready = at(self.cluster.get("Service", f"{self.name}-headless"), "spec", "publishNotReadyAddresses")
+        # The script does nothing if the headless Service has no address.
+        if not self.serving() and not (publishes_unready and any(self.cluster.get("Pod", name) for name in self.members)):
             return True
         if not self.has_quorum():
             return False
