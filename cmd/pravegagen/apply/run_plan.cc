@@ -17,6 +17,7 @@
 #include "io/inputs.h"
 #include "io/old_state.h"
 #include "operations/stages.h"
+#include "printers/stage_text.h"
 #include "text/printable.h"
 #include "text/trim.h"
 
@@ -109,14 +110,23 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
   run_stages(session, plan, accepts_missing_pods(options), known);
-  if (replan) {
+  // Only waits follow the confirmed plan. Any other remaining work needs a new confirmation.
+  while (replan) {
     Transport cluster(session);
     const Value rest = replan();
+    const Value::List& blockers = items(at(rest, "blockers"));
+    if (!blockers.empty()) {
+      throw Stopped(kDifferences, pvg::concat({"all stages have run, but the cluster does not match the input: ",
+                                               blockers.front().text_at("object"), ": ", blockers.front().text_at("message")}));
+    }
     const std::string changed = known.first_changed(execution_of(rest).tasks(), cluster);
     if (!changed.empty()) {
       throw Stopped(kDifferences, "all stages have run, but another program has changed " + changed +
                                       " in the meantime\nTo continue, run the same command again.");
     }
+    const pvg::Stages waits = waits_for_failed_pods(execution_of(rest).tasks(), cluster);
+    if (waits.stages.empty()) break;
+    run_stages(session, stages_value(waits), false, known);
   }
   print_messages("All stages are complete.\n");
   return kSuccess;
@@ -136,6 +146,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const Replan replan = teardown ? Replan() : [&] {
     pravegagen::Options rest = options;
     rest.restart = rest.replace = {};
+    rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
     if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
     return parse_json(std::string(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest).output()));

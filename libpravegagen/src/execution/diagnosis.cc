@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "execution/conditions.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -44,9 +46,35 @@ Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::functi
   return failures.empty() ? Obstacle() : Obstacle{concat({"FailedCreate: ", failures.back().text_at("message")}), true};
 }
 
+Stages waits_for_failed_pods(const std::vector<Task>& tasks, Cluster& cluster) {
+  Stage stage;
+  stage.title = "Wait for the pods that failed during the plan";
+  for (const Task& task : tasks) {
+    if (!task.action.is<op::AwaitRollout>() && !task.action.is<op::ReplacePods>()) continue;
+    const ObjectRef& name = task.action.object;
+    const Value workload = cluster.find(name);
+    const ReadyPods pods{name.name, desired_replicas(workload), true};
+    if (name.kind == "StatefulSet" && !is_met(check_pods(name.namespace_, pods, cluster, {})))
+      stage.gates.push_back(steps::none_missing(name.namespace_, pods));
+    if (task.action.is<op::AwaitRollout>() && !is_met(check_rollout(workload))) stage.gates.push_back(task.action);
+  }
+  Stages out;
+  if (!stage.gates.empty()) out.stages.push_back(std::move(stage));
+  return out;
+}
+
 void KnownContent::record(const Value& object) {
   for (const Value& item : items(at(object, "items"))) record(item);
   digests_[content_key(object)] = content_digest(object);
+}
+
+void KnownContent::record(const Write& write, const Value& stored) {
+  if (write.verb != Write::Verb::patch || is_known(write.live)) record(stored);
+}
+
+bool KnownContent::is_known(const Value& live) const {
+  const auto found = digests_.find(content_key(live));
+  return found != digests_.end() && found->second == content_digest(live);
 }
 
 std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster& cluster) const {
@@ -61,8 +89,7 @@ std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster&
     for (const ObjectRef& object : written) {
       if (object.kind == "Job" || object.kind == "Pod") continue;
       const Value live = cluster.find(object);
-      const auto known = digests_.find(content_key(live));
-      if (live.is_null() ? action.is<op::Apply>() : known == digests_.end() || known->second != content_digest(live)) return object.title();
+      if (live.is_null() ? action.is<op::Apply>() : !is_known(live)) return object.title();
     }
   }
   return {};
