@@ -61,6 +61,6 @@ def test_a_failed_read_is_not_an_empty_cluster():
 
 
 def test_supplies_the_time_unless_the_caller_does():
-    loop = pravegagen.Loop(memory_cluster.MemoryCluster().read, pytest.fail)
+    loop = pravegagen.Loop(Cluster().read, pytest.fail)
     assert "lastTransitionTime" in str(loop.preview(STACK, namespace="default").statuses)
     assert "2020-01-02T03:04:05Z" in str(loop.preview(STACK, namespace="default", now="2020-01-02T03:04:05Z").statuses)
