@@ -9,7 +9,7 @@ import convergence
 from cluster import ApiError, Cluster
 from cluster.gateway import Gateway
 from cluster.kubectl import Kubectl
-from cluster.library import perform_write
+from cluster.library import InvalidError, perform_write
 from cluster.objects import at, has_condition
 from cluster.pods import create_nodes
 from cluster.resources import BK, PV, ZK
@@ -80,7 +80,10 @@ class Next(Driver):
 
     def run(self, world):
         while True:
-            step = self.call(world, [world.input.text], **world.input.options())
+            try:
+                step = self.call(world, [world.input.text], **world.input.options())
+            except InvalidError as error:
+                return Outcome("blocked", error.args[0][-1])
             if step["state"] != "write":
                 world.log(f"  {step['state']}: {step.get('message', '')}")
             error = self.perform(world, step, "progress")
@@ -140,7 +143,7 @@ class Reconcile(Next):
             if approval := re.search(r"(pravegagen.io/approve)=(\w+)", message):
                 world.cluster.patch(*ZK, {"metadata": {"annotations": {approval[1]: approval[2]}}})
                 world.count_step()
-            elif step["state"] == "blocked" or step.get("stalled"):
+            elif step["state"] == "blocked" or (step.get("stalled") and (error or step["state"] == "wait")):
                 resources = [world.cluster.get(*key) for key in (ZK, BK, PV)]
                 reasons = {condition.get("reason") for one in resources for condition in at(one, "status", "conditions") or ()}
                 return Outcome("rejected" if reasons & {"DataLoss", "Forbidden"} else "blocked", message)
