@@ -21,7 +21,7 @@ read_fields() {
 # Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
 poll() {
   local waiting seen='|' since=$SECONDS rejections=0
-  started=$SECONDS target=
+  started=$SECONDS target='' next_ordinal=0
   until waiting= && "$@"; do
     if [ -z "$waiting" ]; then
       ((++rejections < 6)) || exit 1
@@ -61,11 +61,12 @@ read_pods() {
   done <<<"$fields"
 }
 
-# Usage: pods_ready SET COUNT STRICT
+# Usage: pods_ready SET COUNT STRICT [exact]
 pods_ready() {
   [ "${MISSING_PODS-}" != accepted ] || return 0
   local i tolerated=none
   read_workload "statefulset/$1"
+  [ -z "${4-}" ] || ((desired <= $2)) || plan_outdated "statefulset/$1 has $desired replicas"
   if ! "$3"; then
     ((ready > 0)) || return 0
     [ "$current" = "$latest" ] || tolerated=$latest
@@ -116,7 +117,7 @@ is_drained() {
   began=$fields
   read_fields '{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status},{.metadata.creationTimestamp},{.status.conditions[?(@.type=="Ready")].lastTransitionTime}' "$1"
   IFS=, read -r state created became <<<"$fields"
-  if [[ $state == True && ($created > $began || $became > $began) ]]; then abort "$1 can have become writable since its drain began. Run this stage again."; fi
+  if [[ $created > $began || $state == True && $became > $began ]]; then abort "$1 can have become writable since its drain began. Run this stage again."; fi
 }
 
 dry_run() {
@@ -228,6 +229,7 @@ replace_pods() {
     if [ "$2" = ascending ]; then i=$n; else i=$((desired - 1 - n)); fi
     old[i]=false
     if [[ ${states[i]} == *ready && ($2 == restart && "$restart " == *" ${uids[i]} "* || $2 != restart && ${revisions[i]} != "$latest") ]]; then old[i]=true; fi
+    if [ "$2" = ascending ] && ((i < next_ordinal)); then old[i]=false; fi
     case ${old[i]}/${states[i]} in true/unready) broken=${broken:-$i} ;; false/unready) new_down=$i ;; esac
     [ "${states[i]}" = ready ] || down=${down:-$i}
     [ "${old[i]}/${states[i]}" = false/ready ] || next=${next:-$i}
@@ -241,7 +243,7 @@ replace_pods() {
     [[ -z $down || $2/${MISSING_PODS-} == ascending/accepted ]] || not_yet "Pod/$1-$down is not ready" || return
     preconditions || return
   fi
-  delete_pod "$1" "$next" "$uid" && not_yet "Pod/$1-$next is not ready"
+  delete_pod "$1" "$next" "$uid" && next_ordinal=$((next + 1)) && not_yet "Pod/$1-$next is not ready"
 }
 
 restart_deployment() {

@@ -6,7 +6,6 @@
 #include "compare/object_shapes.h"
 #include "operations/guard_permits.h"
 #include "plan/bookie_heirs.h"
-#include "plan/ensemble_size.h"
 #include "plan/live_state.h"
 #include "plan/owners.h"
 #include "plan/restart.h"

@@ -67,6 +67,7 @@ Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Clu
   const ObjectRef name = stateful_set(namespace_, required.set);
   const Value set = cluster.find(name);
   if (set.is_null()) return missing_object(name);
+  if (required.is_exact && desired_replicas(set) > required.replicas) return unexpected_count(set);
   const Value& status = at(set, "status");
   if (!required.strict && integer_at(status, {"readyReplicas"}) == 0) return {};
   bool tolerates_updated = !required.strict && status.text_at("updateRevision") != status.text_at("currentRevision");

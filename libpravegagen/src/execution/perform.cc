@@ -194,6 +194,7 @@ class ActionRun {
     strip_server_fields(tree, manifest);
     // The annotation stays if the restart is still to come. Otherwise, this change replaces all pods, which completes the restart.
     if (Value* annotations = precedes_restart_ ? member_at(tree, "metadata.annotations") : nullptr) annotations->erase(kRestartAnnotation);
+    if (Value* annotations = member_at(tree, "metadata.annotations")) annotations->erase(kResizingAnnotation);
     if (metadata_text(manifest, "namespace").empty()) tree.find("metadata")->erase("namespace");
     if (filled_differences(current, desired).empty()) return {};
     tree.find("metadata")->erase("finalizers");
@@ -217,12 +218,13 @@ class ActionRun {
       for (const Value& pod : pods_) record.append(" ").append(metadata_text(pod, "uid"));
       return writing(patch(annotation_patch(kRestartAnnotation, std::move(record))), true);
     }
+    // During a rolling update, the controller recreates low ordinals with the previous revision. They are then left to it.
+    const bool ascends = kind == Replacement::ascending;
     const auto is_old = [&](const Value& pod) {
-      if (pod.is_null() || is_being_deleted(pod)) return false;
+      if ((ascends && &pod - pods_.data() < cursor_.next_ordinal) || pod.is_null() || is_being_deleted(pod)) return false;
       return kind == Replacement::restart ? std::ranges::count(recorded, metadata_text(pod, "uid")) > 0
                                           : !has_latest_revision(pod, object_);
     };
-    const bool ascends = kind == Replacement::ascending;
     if (!ascends) std::ranges::reverse(pods_);
     const auto await = [&](auto pod) {
       return wait_for(target_.pod(ascends ? pod - pods_.begin() : pods_.end() - pod - 1), "is not ready");
@@ -242,11 +244,11 @@ class ActionRun {
     const auto next = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) || !is_pod_ready(pod); });
     if (next == pods_.end()) return {};
     if (!is_old(*next)) return await(next);
-    if (!is_pod_ready(*next)) return writing(deletion(*next), true);
+    Outcome out = writing(deletion(*next), true);
     // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
-    if (down == pods_.end() || (ascends && policy_.accepts_missing_pods)) return guarded(writing(deletion(*next), true));
-    Outcome out = await(down);
-    out.awaits_missing_pod = ascends;
+    if (is_pod_ready(*next)) out = guarded(down == pods_.end() || (ascends && policy_.accepts_missing_pods) ? std::move(out) : await(down));
+    if (out.verdict == Verdict::write) cursor_.next_ordinal = next - pods_.begin() + 1;
+    out.awaits_missing_pod = out.awaits_missing_pod || ascends;
     return out;
   }
 

@@ -8,7 +8,7 @@
 namespace pvg::execution {
 
 struct Cursor {
-  std::int64_t next_ordinal = 0;  // DeleteBrokenPods has handled the pods below this ordinal.
+  std::int64_t next_ordinal = 0;  // An action that ascends has handled the pods below this ordinal.
   bool skips_stage = false;       // SkipIfGone sets it.
 };
 

@@ -59,7 +59,9 @@ class ActionFields {
     field("apiVersion", one.api_version).field("kind", one.kind).field("namespace", one.namespace_).field("name", one.name);
     field("uid", one.uid);
   }
-  void describe(ReadyPods& one) { field("statefulSet", one.set).field("replicas", one.replicas).flag("strict", one.strict); }
+  void describe(ReadyPods& one) {
+    field("statefulSet", one.set).flag("exact", one.is_exact).field("replicas", one.replicas).flag("strict", one.strict);
+  }
   void describe(RemovedPod& one) { field("statefulSet", one.set).field("ordinal", one.ordinal); }
   void describe(DrainedPod& one) { field("pod", one.pod).field("job", one.job); }
   void describe(Upgrade& one) { field("image", one.image).nested("object", one.workload); }

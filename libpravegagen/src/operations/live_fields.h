@@ -24,11 +24,11 @@ namespace pvg {
 [[nodiscard]] inline bool has_latest_revision(const Value& pod, const Value& set) {
   return at(pod, {"metadata", "labels"}).text_at("controller-revision-hash") == at(set, "status").text_at("updateRevision");
 }
-// Whether the pod has become ready since the Job was created. The API server writes all times in UTC and with the same length.
+// Whether the pod was created or became ready after the Job. The API server writes all times in UTC and with the same length.
 [[nodiscard]] inline bool has_started_since(const Value& pod, const Value& job) {
   const std::string_view created = metadata_text(job, "creationTimestamp");
-  return is_pod_ready(pod) &&
-         (metadata_text(pod, "creationTimestamp") > created || condition_of(pod, "Ready").text_at("lastTransitionTime") > created);
+  return metadata_text(pod, "creationTimestamp") > created ||
+         (is_pod_ready(pod) && condition_of(pod, "Ready").text_at("lastTransitionTime") > created);
 }
 // After a change of the pod template, the controller of such a StatefulSet stops the highest pod even if a lower one is down.
 [[nodiscard]] inline bool rolls_in_parallel(const Value& set) {

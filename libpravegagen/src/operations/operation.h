@@ -38,6 +38,9 @@ inline constexpr std::string_view kRestartAwaitsCertificate = "certificate";  //
 inline constexpr std::string_view kRestartRequested = "requested";            // The operator has accepted a request.
 inline constexpr std::string_view kRestartStarted = "started";                // The pod template of a Deployment has been changed.
 
+// A ZooKeeper StatefulSet has this annotation while the size in ZooKeeper can differ from its replica count. An update keeps it.
+inline constexpr std::string_view kResizingAnnotation = "pravegagen.io/resizing";
+
 // This value of the option `accept` lets a rollout start while pods are down.
 inline constexpr std::string_view kAcceptMissingPods = "missing-pods";
 
@@ -117,6 +120,7 @@ struct ReadyPods {
   std::string set = {};
   std::int64_t replicas = 0;
   bool strict = false;
+  bool is_exact = false;  // The plan is outdated if the StatefulSet has more replicas.
 };
 
 struct RemovedPod {
@@ -140,7 +144,7 @@ struct Preconditions {
   std::vector<ReadyPods> ready_pods = {};   // The write waits for these pods.
   // The plan is outdated if the StatefulSet includes this pod again. A write to a PVC also waits until the pod is deleted.
   std::optional<RemovedPod> removed_pod = {};
-  std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has started since this Job was created.
+  std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has restarted since this Job was created.
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.
   std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.

@@ -23,7 +23,7 @@ Stage stage_for(const ComparedObject& rendered, std::string title) {
   return stage;
 }
 
-// Returns the number of requested bookies below the first one that has passed the irreversible step.
+// Returns the lowest ordinal that has passed the irreversible step, or `wanted` if that is lower.
 std::int64_t restorable_count(const ComparedObject& set, std::int64_t wanted, const LiveState& live) {
   std::int64_t count = 0;
   const std::int64_t known = std::min(wanted, live.pods_with_claims(set, desired_replicas(set.tree) + 1));
@@ -73,15 +73,16 @@ class Abandonment {
   void restore_bookies(const ComparedObject& wanted, const ComparedObject& set, Stage stage) {
     const std::int64_t pods = desired_replicas(set.tree);
     const std::int64_t with_claims = live_.pods_with_claims(set, pods);
-    const std::int64_t restorable = restorable_count(set, desired_replicas(wanted.tree), live_);
+    const std::int64_t examined = std::max(pods, desired_replicas(wanted.tree));
+    const std::int64_t restorable = restorable_count(set, examined, live_);
     std::vector<std::int64_t> drained;
-    for (std::int64_t i = 0; i < std::min(restorable, with_claims + 1); ++i) {
+    for (std::int64_t i = 0; i < std::min({restorable, desired_replicas(wanted.tree), with_claims + 1}); ++i) {
       if (stop_removal({set, i}, live_, stage.actions)) drained.push_back(i);
     }
     // A stopped bookie can have replicas that the checks of a rollout or of a removal wait for, so it starts first.
-    const bool has_retired = restorable < desired_replicas(wanted.tree);
+    const bool has_retired = restorable < examined;
     std::int64_t count = pods;
-    if (has_retired || !drained.empty() || (pods > 0 && changes_template(wanted)))
+    if (has_retired || !drained.empty() || !input_.replace.empty() || (pods > 0 && changes_template(wanted)))
       count = std::max(pods, std::min(restorable, with_claims));
     // If the last check has failed, the bookie can still have its cookie and the only replica of a ledger. It must run to be drained.
     for (std::int64_t i = restorable; i < std::min(with_claims, desired_replicas(wanted.tree)); ++i) {
@@ -92,7 +93,8 @@ class Abandonment {
       stage.actions.emplace_back(steps::scale(set, count)).preconditions.replicas = {pods};
       stage.notes.emplace_back("The stopped bookies start with their existing PVCs and data.");
     }
-    if (!stage.actions.empty()) out_.stages.push_back(std::move(stage));
+    // This stage waits for no pod, so it can precede a replacement.
+    if (!stage.actions.empty()) out_.stages.insert(out_.stages.begin(), std::move(stage));
     for (const std::int64_t ordinal : drained) {
       const bool is_ready = ordinal < pods && ServerPod{set, ordinal}.is_ready(live_);
       (is_ready ? out_.stages : later_).push_back(writable_stage({set, ordinal}, is_ready ? set : wanted, live_));

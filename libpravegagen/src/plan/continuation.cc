@@ -47,6 +47,11 @@ void continue_from(const LiveState& live, Stages& stages) {
       for (Action& action : *actions) {
         const ComparedObject object = named_object(action.object);
         const std::string key = object_key(object);
+        for (const Value& created : action.is<op::Apply>() ? action.manifests()->objects : Value::List()) {
+          ObjectRef name = reference_of(created);
+          name.namespace_ = object.namespace_;
+          gone.insert(object_key(named_object(name)));
+        }
         // An earlier stage can replace a pod, so its UID would be outdated.
         if (!gone.contains(key) && object.kind != "Pod") action.object.uid = live.uid_of(object);
         if (action.is<op::Delete>() || action.is<op::Orphan>()) gone.insert(key);

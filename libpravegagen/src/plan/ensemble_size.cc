@@ -73,4 +73,23 @@ Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::ve
   return steps::annotate("Record that " + title + " has its new size", ensemble, kResizingAnnotation, {});
 }
 
+bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions) {
+  const ComparedObject* live = state.live.find(ensemble);
+  if (live == nullptr || live->tree.find("status") == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) > 0) return false;
+  if (annotation_text(live->tree, kResizingAnnotation) != "pending") {
+    actions.push_back(
+        steps::annotate("Record that " + title_of(ensemble) + " must store its size", ensemble, kResizingAnnotation, "pending"));
+  }
+  state.postponed_resizes.insert(&ensemble);
+  return true;
+}
+
+void add_postponed_resize(const ComparedObject& ensemble, RolloutState& state) {
+  if (!state.postponed_resizes.contains(&ensemble)) return;
+  Stage& stage = state.out.stages.emplace_back();
+  stage.title = "Store the number of " + group_title(Component::zookeeper, *ensemble.node->origin);
+  stage.component = component_text(Component::zookeeper);
+  stage.gates.push_back(begin_resize(ensemble, state, stage.actions));
+}
+
 }  // namespace pvg

@@ -2,15 +2,11 @@
 // when it stops.
 #pragma once
 
-#include <string_view>
 #include <vector>
 
 #include "plan/group_stages.h"
 
 namespace pvg {
-
-// The StatefulSet has this annotation while the stored size can differ from its replica count. The value is the size that is being stored.
-inline constexpr std::string_view kResizingAnnotation = "pravegagen.io/resizing";
 
 // Whether an interrupted or reverted change can have stored another size.
 [[nodiscard]] bool doubts_stored_size(const ComparedObject& ensemble, const RolloutState& state);
@@ -21,5 +17,10 @@ void store_size(const ComparedObject& ensemble, const RolloutState& state, std::
 // Like store_size(), but it stops the Jobs of other sizes and never reuses the Job of an earlier change. Returns the action that must
 // follow the update of the StatefulSet.
 [[nodiscard]] Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);
+
+// An ensemble that is down cannot store its size. For such an ensemble, the first function records the resize and returns true. The
+// second adds the stage that stores the size after the rollout.
+[[nodiscard]] bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);
+void add_postponed_resize(const ComparedObject& ensemble, RolloutState& state);
 
 }  // namespace pvg

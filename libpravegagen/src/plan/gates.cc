@@ -37,6 +37,18 @@ std::int64_t current_replicas(const ComparedObject& workload, const RolloutState
   return std::max(replicas_of(workload).value_or(0), workload.node->component == Component::bookie ? old_count : 0);
 }
 
+std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutState& state) {
+  std::vector<ReadyPods> out;
+  for (auto [entry, end] = state.peers.equal_range(peer_key(set)); entry != end; ++entry) {
+    const ComparedObject& peer = *entry->second;
+    // If a bad change has stalled several zones, each of them would wait for the others indefinitely.
+    const bool is_pending = !state.changed.contains(&peer) && state.changes.contains(&peer);
+    if (&peer == &set || (is_pending && state.live.is_stalled(peer) && state.live.is_stalled(set))) continue;
+    if (const std::int64_t replicas = current_replicas(peer, state); replicas > 0) out.push_back({peer.name, replicas, true, true});
+  }
+  return out;
+}
+
 void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::int64_t replicas, const RolloutState& state, Stage& stage) {
   std::vector<Action> first;
   const auto await = [&](const ReadyPods& pods) {
@@ -45,15 +57,11 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
     require_ready(set, pods, stage);
   };
   await({set.name, replicas});
-  for (auto [entry, end] = state.peers.equal_range(peer_key(set)); entry != end; ++entry) {
-    const ComparedObject& peer = *entry->second;
-    if (&peer == &set) continue;
-    const bool is_pending = !state.changed.contains(&peer);
-    // If a bad change has stalled several zones, each of them would wait for the others indefinitely.
-    if (is_pending && state.changes.contains(&peer) && state.live.is_stalled(peer) && state.live.is_stalled(set)) continue;
-    const std::string problem = is_pending ? state.live.unsettled(peer) : std::string();
+  for (const ReadyPods& pods : awaited_peers(set, state)) {
+    const ComparedObject peer = named_object({set.api_version, set.kind, set.namespace_, pods.set});
+    const std::string problem = state.changed.contains(state.after.find(peer)) ? std::string() : state.live.unsettled(peer);
     if (!problem.empty()) stage.notes.push_back("This stage waits for " + title_of(peer) + ": " + problem + ".");
-    await({peer.name, current_replicas(peer, state), true});
+    await(pods);
   }
   if (set.node->component == Component::bookie && !state.live.is_between_revisions(set)) {
     await_replication(client, first);

@@ -18,6 +18,9 @@ namespace pvg {
 // Makes the actions of the stage that stop pods of the StatefulSet wait for these pods.
 void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stage);
 
+// Returns the bookies of the other zones, which must be ready while this StatefulSet replaces its pods.
+[[nodiscard]] std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutState& state);
+
 // Adds the checks for replacing the pods of a rendered StatefulSet. The Job that checks the ledgers uses the pod template of `client`.
 // The stage must be complete, because its writes repeat the checks of the pods as preconditions.
 void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::int64_t replicas, const RolloutState& state, Stage& stage);

@@ -172,7 +172,7 @@ class GroupPlanner {
     if (ensemble == nullptr || (!group.has_size_job && group.workloads.empty())) return;
     const ComparedObject* before = state_.before.find(*ensemble);
     if (before != nullptr && (replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
-      resized_ = begin_resize(*ensemble, state_, stage.actions);
+      if (!postpone_resize(*ensemble, state_, stage.actions)) resized_ = begin_resize(*ensemble, state_, stage.actions);
     } else if (group.has_size_job || (before == nullptr && orphaned_pods(*ensemble) > 0)) {
       store_size(*ensemble, state_, stage.actions);
     }
@@ -277,7 +277,7 @@ class GroupPlanner {
       stage.notes.push_back("To replace the existing PVCs, " + std::string(change::kNewBookies) + ".");
     }
     note_clients(change.clients, stage);
-    grow_claims(after, what, stage);
+    grow_claims(after, what, state_.live, stage);
     if (what.recreate) take_down(after, what, stage);
     // The controller creates no further pod while an old pod lacks a new PVC.
     const bool grows_later = !what.new_claims.empty() && what.scales() && !what.shrinks();

@@ -58,6 +58,7 @@ struct RolloutState {
   std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
   std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
   std::optional<Upgrade> last_upgrade = {};
+  std::set<const ComparedObject*> postponed_resizes = {};  // See ensemble_size.h.
 };
 
 // Whether the field, or a field below it, differs.

@@ -40,6 +40,18 @@ bool names_pod(const std::string& value, const ServerPod& pod) {
   return value == name || value == "pod/" + name || value == "Pod/" + name;
 }
 
+// A plan recreates a StatefulSet only after its replacements, so the same command can continue without them.
+bool is_orphaned(const std::string& value, const RolloutInput& input) {
+  const LiveState live(input.state);
+  for (const ComparedObject& set : input.after) {
+    for (ServerPod pod{set, 0}; set.kind == "StatefulSet" && live.find(set) == nullptr && pod.ordinal < live.pods_with_claims(set, 0);
+         ++pod.ordinal) {
+      if (names_pod(value, pod) && pod.live_pod(live) != nullptr) return true;
+    }
+  }
+  return false;
+}
+
 class Replacement {
  public:
   Replacement(const ServerPod& pod, const RolloutInput& input, const LiveState& live)
@@ -206,7 +218,7 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
   }
   for (const std::string& value : input.replace) {
     const auto count = std::count_if(pods.begin(), pods.end(), [&](const ServerPod& pod) { return names_pod(value, pod); });
-    if (count == 1) continue;
+    if (count == 1 || (count == 0 && is_orphaned(value, input))) continue;
     Diagnostic problem;
     problem.code = Code::unknown_question;
     if (count > 1) {
@@ -225,6 +237,11 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
 
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {
   const std::vector<ServerPod> pods = replaceable_pods(input);
+  for (const std::string& value : input.replace) {
+    if (!is_orphaned(value, input)) continue;
+    stages.notes.push_back("--replace=" + value +
+                           " is skipped, because the StatefulSet must be created first. If the pod still fails, run it again.");
+  }
   // All new bookies start before any ledger is recovered, because the copies may need each of them.
   for (const auto add : {&Replacement::add_new_volumes, &Replacement::add_recovery}) {
     for (const ServerPod& pod : pods) {

@@ -11,6 +11,7 @@
 #include "compare/object_shapes.h"
 #include "compare/server_defaults.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/abandonment.h"
 #include "plan/bookie_heirs.h"
@@ -155,9 +156,11 @@ class RolloutPlanner {
       return stage_component(*workload->node) == component && delayed_.contains(workload) == follows_clients;
     });
     for (const ComparedObject* workload : workloads) finish_rollout(*workload);
-    for (const ComparedObject* workload : workloads) add_restart(*workload, state_);
-    if (component != Component::zookeeper) return;
-    for (const ComparedObject* ensemble : workloads) finish_members(*ensemble);
+    // A removed member that has not left the ensemble still counts for the quorum of a restart.
+    for (const ComparedObject* workload : workloads) {
+      if (component == Component::zookeeper) finish_members(*workload);
+      add_restart(*workload, state_);
+    }
   }
 
   // If an upgrade fails, its earlier stages are rolled back too. After its last stage has succeeded, a rollback would be a downgrade.
@@ -279,6 +282,7 @@ class RolloutPlanner {
 
   // Members of ensembles that leave now, or have left already, and are not wanted back.
   void finish_members(const ComparedObject& set) {
+    add_postponed_resize(set, state_);
     const ComparedObject* before = claim_templates(set).empty() ? nullptr : state_.before.find(set);
     if (before == nullptr) return;
     const std::int64_t members = state_.live.pods_with_claims(*before, replicas_of(*before).value_or(1));
@@ -300,6 +304,7 @@ class RolloutPlanner {
     if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
     const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
     add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
+    for (const ReadyPods& peer : awaited_peers(workload, state_)) require_ready(workload, peer, stage);
     if (state_.live.has_terminating_pod(workload))
       stage.gates.push_back(steps::none_missing(workload.namespace_, {workload.name, replicas, true}));
     state_.out.stages.push_back(std::move(stage));
@@ -338,6 +343,19 @@ class RolloutPlanner {
   bool left_out_ = false;
 };
 
+// A workload that is being deleted must be created again. That step waits for the deletion.
+void omit_terminating(RolloutInput& input, const LiveState& live) {
+  for (const ComparedObject& workload : input.after) {
+    const ComparedObject* same = is_workload(workload) ? live.find(workload) : nullptr;
+    if (same == nullptr || !is_being_deleted(same->tree)) continue;
+    const auto is_same = [&](const ComparedObject& object) { return object_key(object) == object_key(workload); };
+    std::erase_if(input.before, is_same);
+    std::erase_if(input.state, is_same);
+    std::erase_if(input.differences, [&](const ObjectDifference& one) { return is_same(one.object); });
+    input.differences.push_back({ChangeKind::added, workload, {}, {}});
+  }
+}
+
 }  // namespace
 
 void compare_again(const ComparedObject& before, const ComparedObject& after, std::vector<ObjectDifference>& differences) {
@@ -352,7 +370,8 @@ Stages rollout(const RolloutInput& input) {
   const LiveState live(input.state);
   Stages out;
   RolloutInput rest = input;
-  add_replacements(input, live, out);
+  omit_terminating(rest, live);
+  add_replacements(rest, live, out);
   const std::vector<Stage> after_bookies = abandon_changes(rest, live, out);
   const RolloutInput placement = postpone_bookie_placement(rest, live);
   out = RolloutPlanner(rest).plan(std::move(out), after_bookies);

@@ -72,9 +72,11 @@ void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {
   if (!what.growth.empty()) stage.notes.emplace_back(kExpansionNote);
 }
 
-void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage) {
+void grow_claims(const ComparedObject& workload, const WorkloadChange& what, const LiveState& live, Stage& stage) {
   for (const ClaimGrowth& growth : what.growth) {
-    for (std::int64_t i = 0; i < what.replicas_before.value_or(0); ++i) {
+    for (std::int64_t i = 0; i < std::max(what.replicas_before, what.replicas_after).value_or(0); ++i) {
+      // A scale-up reuses the PVCs of stopped pods.
+      if (i >= what.replicas_before.value_or(0) && !live.has_claim(workload, growth.claim_template, i)) continue;
       const std::string claim = growth.claim_template + "-" + names::pod(workload.name, static_cast<std::int32_t>(i));
       stage.actions.push_back(steps::grow_claim(workload.namespace_, claim, growth.size));
     }

@@ -8,6 +8,7 @@
 
 #include "compare/workload_change.h"
 #include "operations/stages.h"
+#include "plan/live_state.h"
 
 namespace pvg {
 
@@ -19,7 +20,7 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 [[nodiscard]] bool is_upgrade(const WorkloadChange& what);
 
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
-void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
+void grow_claims(const ComparedObject& workload, const WorkloadChange& what, const LiveState& live, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.
 void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // Whether its controller waits for each pod before it replaces the next.

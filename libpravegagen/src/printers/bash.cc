@@ -57,7 +57,8 @@ class ActionText {
     for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
     if (const auto& drained = required.drained_pod) checks.push_back(call("is_drained", {"pod/" + drained->pod, "job/" + drained->job}));
     for (const ReadyPods& pods : required.ready_pods) {
-      checks.push_back(call("pods_ready", {pods.set, std::to_string(pods.replicas), boolean_word(pods.strict)}));
+      checks.push_back(call("pods_ready", {pods.set, std::to_string(pods.replicas), boolean_word(pods.strict)}) +
+                       (pods.is_exact ? " exact" : ""));
     }
     if (!required.unready_pod.empty()) checks.push_back(call("is_still_unready", {"pod/" + required.unready_pod}));
     if (const std::optional<RemovedPod>& pod = required.removed_pod) {

@@ -51,18 +51,21 @@ Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std
                            Value& progress) {
   const ObjectIndex index(live);
   Value::List tolerated;
-  Value::List others;
+  // Without a generation, a quick change by another program looks like one by a webhook, so the update is tried several times.
+  constexpr std::int64_t kAttempts = 3;
+  Value attempts;
   Tolerated out;
   std::erase_if(differences, [&](const ObjectDifference& difference) {
     if (difference.kind != ChangeKind::changed || difference.fields.empty()) return false;
     const Value digest = difference_digest(difference);
-    const auto is_listed = [&](std::string_view list) { return std::ranges::count(items(at(progress, list)), digest) > 0; };
     const ComparedObject* object = index.find(difference.object);
     const bool is_stored = object != nullptr && at(progress, "stored").text_at(object_key(*object)) == content_digest(object->tree);
-    const bool is_from_admission = follows_plan && is_listed("differences") && is_stored;
+    const std::int64_t failed = follows_plan && is_stored ? integer_at(progress, {"attempts", digest.string()}) : 0;
+    const bool is_from_admission = failed >= (is_workload(difference.object) ? 1 : kAttempts);
     const bool scales = changes_field(difference, "spec.replicas");
-    const bool is_tolerated = !scales && (is_from_admission || is_listed("tolerated"));
-    (is_tolerated ? tolerated : others).push_back(digest);
+    const bool is_tolerated = !scales && (is_from_admission || std::ranges::count(items(at(progress, "tolerated")), digest) > 0);
+    if (is_tolerated) tolerated.push_back(digest);
+    attempts.set(digest.string(), std::min(failed, kAttempts) + 1);
     if (scales ? is_from_admission : is_tolerated && out.description.empty()) {
       out = {concat({title_of(difference.object), " differs in ", scales ? "spec.replicas" : difference.fields.front().path,
                      ", because an admission webhook or another program changes it in every update"}),
@@ -71,7 +74,7 @@ Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std
     return is_tolerated;
   });
   progress.set("tolerated", std::move(tolerated));
-  progress.set("differences", std::move(others));
+  progress.set("attempts", std::move(attempts));
   progress.erase("stored");
   return out;
 }
