@@ -71,12 +71,12 @@ pods_ready() {
     ((ready > 0)) || return 0
     [ "$current" = "$latest" ] || tolerated=$latest
   fi
-  read_pods "$1" "$2"
-  for ((i = $2 - 1; i >= 0; i--)); do
+  ((desired >= $2)) || plan_outdated "statefulset/$1 has $desired replicas"
+  read_pods "$1" $(($2 ? $2 : desired))
+  for ((i = ($2 ? $2 : desired) - 1; i >= 0; i--)); do
     if [ "${states[i]}" = ready ]; then
       [ "$policy" != Parallel/RollingUpdate ] || tolerated=none
     elif [ "${revisions[i]}" != "$tolerated" ]; then
-      ((i < desired)) || plan_outdated "statefulset/$1 has $desired replicas"
       not_yet "Pod $1-$i is not ready. If this change is the fix, set the environment variable MISSING_PODS=accepted." || return
     fi
   done
@@ -308,12 +308,13 @@ merged_manifest() { kube patch --local -f - --type=merge -p "$1" -o json <<<"$ma
 
 # Usage: update_object OBJECT KEEPS_LOAD_BALANCER_CLASS. cmd/pravegagen/apply/update.cc explains the method.
 update_object() {
-  local version class finalizers metadata='' whole=$manifests applied replaced others compared='jsonpath={.metadata.labels}{.data}{.spec}{.rules}'
-  read_fields '{.metadata.resourceVersion},{.spec.loadBalancerClass},{.metadata.finalizers}' "$1"
-  IFS=, read -r version class finalizers <<<"$fields"
+  local version class resizing finalizers metadata='' whole=$manifests applied replaced others compared='jsonpath={.metadata.labels}{.data}{.spec}{.rules}'
+  read_fields '{.metadata.resourceVersion},{.spec.loadBalancerClass},{.metadata.annotations.pravegagen\.io/resizing},{.metadata.finalizers}' "$1"
+  IFS=, read -r version class resizing finalizers <<<"$fields"
   "$2" || class=
   [[ $1 == statefulset/* ]] || version=
   [ -z "$version" ] || metadata='"resourceVersion":"'$version'"'
+  [ -z "$resizing" ] || metadata+=${metadata:+,}'"annotations":{"pravegagen.io/resizing":"'${resizing//[^a-z0-9]/}'"}'
   [ -z "$finalizers" ] || metadata+=${metadata:+,}'"finalizers":'$finalizers
   [ -z "$class" ] || class=',"spec":{"loadBalancerClass":"'$class'"}'
   preconditions || return
@@ -323,7 +324,7 @@ update_object() {
     replaced=$(kube replace -f - -o 'jsonpath={.metadata.resourceVersion}' <<<"$whole") || return
     version=${version:+$replaced} whole=
   fi
-  if [ -z "$version" ]; then whole=$manifests; elif [[ -z $whole || $finalizers ]]; then whole=$(merged_manifest '{"metadata":{"resourceVersion":"'"$version"'"}}') || exit; fi
+  if [ -z "$version" ]; then whole=$manifests; elif [[ -z $whole || $finalizers || $resizing ]]; then whole=$(merged_manifest '{"metadata":{"resourceVersion":"'"$version"'"}}') || exit; fi
   server_side_apply <<<"$whole" || return
   read_fields '{range .metadata.managedFields[*]}{.manager}/{.operation}/{.subresource}{"\n"}{end}' "$1" --show-managed-fields
   others=$(awk -F/ -v own="$manager/Apply/" 'NF == 3 && $0 != own && $3 != "status" { path = "\"path\":\"/metadata/managedFields/" NR - 1

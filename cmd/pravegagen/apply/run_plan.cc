@@ -94,8 +94,7 @@ int check_replacements(Session& session, const Value& plan) {
     const pvg::Action& action = task.action;
     if (action.preconditions.dry_run.is_null()) continue;
     const std::string problem = Transport(session).dry_run(action.object.namespace_, action.preconditions.dry_run).value_or("");
-    if (!problem.empty())
-      throw Stopped(kCannotReadOrWrite, "the API server rejects the replacement of " + action.object.title() + ": " + problem);
+    if (!problem.empty()) throw Stopped(kCannotReadOrWrite, "the API server rejects an object that the plan would recreate: " + problem);
   }
   print_messages("This was a dry run. Nothing was changed.\n");
   return kSuccess;
@@ -149,7 +148,10 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
     rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
     if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
-    return parse_json(std::string(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest).output()));
+    const pravegagen::Result planned = pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest);
+    if (!planned.output().empty()) return parse_json(std::string(planned.output()));
+    print_diagnostics(planned, arguments);
+    throw Stopped(kCannotReadOrWrite, "all stages have run, but the result cannot be verified");
   };
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
   for (std::optional<Value> confirmed;;) {

@@ -81,7 +81,7 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
 
   // An apply keeps the fields of other managers, and a replace removes them. An admission webhook can set immutable fields when an object
   // is created: the common one, loadBalancerClass, is copied, and for any other the rejected replace is skipped.
-  Value replacement = with_finalizers(live, manifest);
+  Value replacement = with_kept_metadata(live, manifest);
   const Value& balancer_class = at(write.live, {"spec", "loadBalancerClass"});
   if (!balancer_class.is_null() && at(manifest, "spec").text_at("type") == "LoadBalancer" &&
       at(manifest, {"spec", "loadBalancerClass"}).is_null()) {

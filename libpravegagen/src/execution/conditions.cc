@@ -71,13 +71,13 @@ Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Clu
   const Value& status = at(set, "status");
   if (!required.strict && integer_at(status, {"readyReplicas"}) == 0) return {};
   bool tolerates_updated = !required.strict && status.text_at("updateRevision") != status.text_at("currentRevision");
-  const std::vector<Value> pods = cluster.pods(name, required.replicas);
-  for (std::int64_t i = required.replicas - 1; i >= 0; --i) {
+  if (required.replicas > desired_replicas(set)) return unexpected_count(set);
+  const std::vector<Value> pods = cluster.pods(name, required.replicas > 0 ? required.replicas : desired_replicas(set));
+  for (std::int64_t i = std::ssize(pods) - 1; i >= 0; --i) {
     const Value& pod = pods[static_cast<std::size_t>(i)];
     if (is_pod_ready(pod)) {
       tolerates_updated = tolerates_updated && !rolls_in_parallel(set);
     } else if (!tolerates_updated || !has_latest_revision(pod, set)) {
-      if (i >= desired_replicas(set)) return unexpected_count(set);
       return {.verdict = Verdict::wait, .detail = "Pod " + name.pod(i).name + " is not ready", .awaits_missing_pod = true};
     }
   }
@@ -92,8 +92,8 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
     const std::optional<std::string> problem = cluster.dry_run(namespace_, required.dry_run);
     if (!problem) return {Verdict::wait, "The API server has not validated the replacement"};
     if (!problem->empty()) {
-      return {Verdict::rejected,
-              concat({action.object.title(), " was not deleted, because the API server rejects its replacement: ", *problem})};
+      return {Verdict::rejected, concat({"The API server rejects the new ", required.dry_run.text_at("kind"),
+                                         ", so the old one was not deleted: ", *problem})};
     }
   }
   if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);

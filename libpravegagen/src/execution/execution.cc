@@ -34,7 +34,7 @@ Value Execution::saved() const {
 
 bool Execution::add(const Value& stage, const Value& action) {
   std::optional<Action> typed = action_from(action);
-  if (!typed) {
+  if (!typed || !stage.is_map()) {
     tasks_.clear();
     return false;
   }

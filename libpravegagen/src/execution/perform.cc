@@ -97,7 +97,7 @@ class ActionRun {
   Outcome operator()(const op::Patch& one) {
     if (!read()) return target_.uid.empty() ? Outcome() : missing_object(target_);
     if (one.scales_down_to && desired_replicas(object_) <= *one.scales_down_to) return {};
-    return guarded(writing(patch(one.patch, one.scales_down_to.has_value())));
+    return guarded(writing(patch(one.patch, !action_.preconditions.replicas.empty())));
   }
 
   Outcome operator()(const op::Label& one) { return (*this)(op::Patch{Value::map({{"metadata", Value::map({{"labels", one.labels}})}})}); }
@@ -198,7 +198,7 @@ class ActionRun {
     if (metadata_text(manifest, "namespace").empty()) tree.find("metadata")->erase("namespace");
     if (filled_differences(current, desired).empty()) return {};
     tree.find("metadata")->erase("finalizers");
-    return merge_patch(tree, with_finalizers(live, manifest));
+    return merge_patch(tree, with_kept_metadata(live, manifest));
   }
 
   Outcome remove(std::string_view propagation, const op::Delete& options) {

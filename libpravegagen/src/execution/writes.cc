@@ -38,7 +38,12 @@ Value with_preconditions(const Value& live, Value body, bool is_exclusive) {
   return body;
 }
 
-Value with_finalizers(const Value& live, Value manifest) {
+Value with_kept_metadata(const Value& live, Value manifest) {
+  if (const Value& size = at(live, {"metadata", "annotations", kResizingAnnotation}); !size.is_null()) {
+    Value annotations = members(at(manifest, {"metadata", "annotations"}));
+    annotations.set(kResizingAnnotation, size);
+    manifest.find("metadata")->set("annotations", std::move(annotations));
+  }
   Value::List finalizers = items(at(live, {"metadata", "finalizers"}));
   for (const Value& own : items(at(manifest, {"metadata", "finalizers"}))) {
     if (std::ranges::count(std::as_const(finalizers), own) == 0) finalizers.push_back(own);

@@ -1,5 +1,6 @@
 #include "operations/action_json.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "program/metadata.h"
@@ -7,6 +8,8 @@
 namespace pvg {
 
 namespace {
+
+bool has_metadata(const Value& object) { return at(object, "metadata").is_map(); }
 
 // Each field is described once. The description either reads it from the JSON object or writes it. Default values are omitted.
 class ActionFields {
@@ -23,7 +26,10 @@ class ActionFields {
   void describe(op::Delete& one) { name("delete").field("labels", one.labels).flag("wait", one.waits, true).flag("force", one.force); }
   void describe(op::Orphan& /*one*/) { name("orphan"); }
   void describe(op::Scale& one) { name("scale").field("replicas", one.replicas); }
-  void describe(op::Patch& one) { name("patch").field("patch", one.patch).field("scalesDownTo", one.scales_down_to); }
+  void describe(op::Patch& one) {
+    name("patch").field("patch", one.patch).field("scalesDownTo", one.scales_down_to);
+    matches_ = matches_ && one.patch.is_map() && (one.patch.find("metadata") == nullptr || has_metadata(one.patch));
+  }
   void describe(op::Label& one) { name("label").field("labels", one.labels); }
   void describe(op::Exec& one) { name("exec").field("container", one.container).field("script", one.script); }
   void describe(op::ReplacePods& one) { name("replacePods").field("replicas", one.replicas).field("first", one.first); }
@@ -53,7 +59,7 @@ class ActionFields {
     Value objects = one.objects;
     field("manifests", objects).field("fieldManager", one.field_manager).field("helmReleaseFrom", one.helm_release_from);
     one.objects = items(objects);
-    matches_ = matches_ && !one.objects.empty();
+    matches_ = matches_ && !one.objects.empty() && std::ranges::all_of(std::as_const(one.objects), has_metadata);
   }
   void describe(ObjectRef& one) {
     field("apiVersion", one.api_version).field("kind", one.kind).field("namespace", one.namespace_).field("name", one.name);

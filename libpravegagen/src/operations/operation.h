@@ -118,7 +118,7 @@ using Operation = std::variant<op::Apply, op::Change, op::Delete, op::Orphan, op
 // The condition of op::AwaitPods for one StatefulSet.
 struct ReadyPods {
   std::string set = {};
-  std::int64_t replicas = 0;
+  std::int64_t replicas = 0;  // 0 stands for the current count, which an autoscaler sets.
   bool strict = false;
   bool is_exact = false;  // The plan is outdated if the StatefulSet has more replicas.
 };

@@ -9,6 +9,7 @@
 #include "plan/bookie_removal.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/replacement.h"
 #include "plan/server_settings.h"
 #include "text/trim.h"
 
@@ -24,10 +25,10 @@ Stage stage_for(const ComparedObject& rendered, std::string title) {
 }
 
 // Returns the lowest ordinal that has passed the irreversible step, or `wanted` if that is lower.
-std::int64_t restorable_count(const ComparedObject& set, std::int64_t wanted, const LiveState& live) {
+std::int64_t restorable_count(const ComparedObject& set, std::int64_t wanted, const RolloutInput& input, const LiveState& live) {
   std::int64_t count = 0;
   const std::int64_t known = std::min(wanted, live.pods_with_claims(set, desired_replicas(set.tree) + 1));
-  while (count < known && !is_retired({set, count}, live)) ++count;
+  while (count < known && (!is_retired({set, count}, live) || gets_new_volumes({set, count}, input, live))) ++count;
   return count == known ? wanted : count;
 }
 
@@ -74,7 +75,7 @@ class Abandonment {
     const std::int64_t pods = desired_replicas(set.tree);
     const std::int64_t with_claims = live_.pods_with_claims(set, pods);
     const std::int64_t examined = std::max(pods, desired_replicas(wanted.tree));
-    const std::int64_t restorable = restorable_count(set, examined, live_);
+    const std::int64_t restorable = restorable_count(set, examined, input_, live_);
     std::vector<std::int64_t> drained;
     for (std::int64_t i = 0; i < std::min({restorable, desired_replicas(wanted.tree), with_claims + 1}); ++i) {
       if (stop_removal({set, i}, live_, stage.actions)) drained.push_back(i);
@@ -129,7 +130,7 @@ class Abandonment {
           &other != &wanted && is_bookies(other) && peer_key(other) == peer_key(wanted) ? before_.find(other) : nullptr;
       if (peer == nullptr) continue;
       out.push_back(
-          {peer->name, restorable_count(*peer, std::min(desired_replicas(peer->tree), desired_replicas(other.tree)), live_), true});
+          {peer->name, restorable_count(*peer, std::min(desired_replicas(peer->tree), desired_replicas(other.tree)), input_, live_), true});
     }
     return out;
   }

@@ -24,18 +24,23 @@ std::vector<const ComparedObject*> live_claims(const ServerPod& pod, const LiveS
   return out;
 }
 
+// A bookie without PVCs has its marks on its pod.
+ComparedObject mark_holder(const ServerPod& pod) {
+  return pod.claims().empty() ? named_object(reference_of(pod.set).pod(pod.ordinal)) : named_claim(pod.set.namespace_, pod.claims().back());
+}
+
 // All PVCs are searched, because a later change can have added a volume.
-const ComparedObject* marked_claim(const ServerPod& pod, std::string_view mark, const LiveState& live) {
+const ComparedObject* marked_object(const ServerPod& pod, std::string_view mark, const LiveState& live) {
   for (const ComparedObject* claim : live_claims(pod, live)) {
     if (!annotation_text(claim->tree, mark).empty()) return claim;
   }
-  return nullptr;
+  const ComparedObject* holder = live.find(mark_holder(pod));
+  return holder == nullptr || annotation_text(holder->tree, mark).empty() ? nullptr : holder;
 }
 
 void add_mark(const ServerPod& pod, std::string_view mark, std::vector<Action>& actions) {
-  if (pod.claims().empty()) return;
   actions.push_back(steps::annotate("Record that " + pod.name() + (mark == kDraining ? " is being drained" : " is decommissioned"),
-                                    named_claim(pod.set.namespace_, pod.claims().back()), mark, "true"));
+                                    mark_holder(pod), mark, "true"));
   actions.back().is_irreversible = mark == kDecommissioned;
 }
 
@@ -88,7 +93,8 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
   stage.notes.emplace_back(kClosesLedgersNote);
   std::vector<Action>& actions = stage.actions;
   std::vector<ReadyPods> remaining = removal.peers;
-  if (has_pod && removal.to > 0) remaining.push_back({pod.set.name, removal.to, true});
+  if (has_pod) remaining.push_back({pod.set.name, removal.to, true});
+  std::erase_if(remaining, [](const ReadyPods& pods) { return pods.replicas == 0; });
   for (const ReadyPods& pods : remaining) {
     actions.push_back(steps::none_missing(pod.set.namespace_, pods));
     if (pods.set == pod.set.name) actions.back().what = "Wait for the pods that remain in " + title_of(pod.set) + " to be ready";
@@ -98,7 +104,8 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
   delete_live_jobs(pod, {"restore", "retire"}, live, actions);
   if (was_retired && has_pod)
     stage.notes.emplace_back(
-        "This bookie returned after its decommission. It cannot keep its volumes, because its cookie may be deleted already.");
+        "This bookie returned after its decommission. It cannot keep its volumes, because its cookie may be deleted already. If its pod is "
+        "not ready, --replace renews it without draining the bookies above it.");
   if (has_pod) {
     stage.notes.emplace_back(
         "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before it "
@@ -121,7 +128,8 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
 void retire(const ServerPod& pod, bool has_pod, const LiveState& live, std::vector<Action>& actions) {
   const std::size_t first = actions.size();
   const std::vector<std::string> claims = pod.claims();
-  const bool has_begun = !has_pod && marked_claim(pod, kDecommissioned, live) != nullptr && pod.live_claim(live, claims.front()) == nullptr;
+  const bool has_begun = !has_pod && !claims.empty() && marked_object(pod, kDecommissioned, live) != nullptr &&
+                         pod.live_claim(live, claims.front()) == nullptr;
   const ComparedObject job = retire_job(pod);
   if (!has_begun) {
     add_mark(pod, kDecommissioned, actions);
@@ -139,12 +147,12 @@ void retire(const ServerPod& pod, bool has_pod, const LiveState& live, std::vect
 
 // The decommission Job of an earlier release deletes the cookie itself. That release does not mark the drain.
 bool is_retired(const ServerPod& pod, const LiveState& live) {
-  return marked_claim(pod, kDecommissioned, live) != nullptr ||
-         (has_copied_all(pod, live) && marked_claim(pod, kDraining, live) == nullptr);
+  return marked_object(pod, kDecommissioned, live) != nullptr ||
+         (has_copied_all(pod, live) && marked_object(pod, kDraining, live) == nullptr);
 }
 
 bool stop_removal(const ServerPod& pod, const LiveState& live, std::vector<Action>& actions) {
-  const bool is_marked = marked_claim(pod, kDraining, live) != nullptr;
+  const bool is_marked = marked_object(pod, kDraining, live) != nullptr;
   if (pod.live_job(live, "drain") == nullptr && pod.live_job(live, "decommission") == nullptr) return is_marked;
   if (!is_marked) add_mark(pod, kDraining, actions);
   delete_live_jobs(pod, {"restore", "drain", "decommission"}, live, actions);
@@ -158,11 +166,9 @@ Stage writable_stage(const ServerPod& pod, const ComparedObject& client, const L
   const ComparedObject job = restore_job({client, pod.ordinal});
   stage.actions.push_back(steps::pod_ready(pod.set, pod.ordinal));
   steps::run_job(job, "ends the read-only state that the drain has set", std::chrono::minutes(30), stage.actions);
-  if (!pod.claims().empty()) {
-    const ComparedObject* marked = marked_claim(pod, kDraining, live);
-    const ComparedObject claim = named_claim(pod.set.namespace_, marked == nullptr ? pod.claims().back() : marked->name);
-    stage.actions.push_back(steps::annotate("Record that " + pod.name() + " is writable", claim, kDraining, {}));
-  }
+  const ComparedObject* marked = marked_object(pod, kDraining, live);
+  stage.actions.push_back(
+      steps::annotate("Record that " + pod.name() + " is writable", marked == nullptr ? mark_holder(pod) : *marked, kDraining, {}));
   stage.actions.push_back(steps::remove(job));
   return stage;
 }

@@ -7,6 +7,7 @@
 #include "model/zookeeper_ports.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/creation.h"
 #include "plan/server_jobs.h"
 #include "plan/server_settings.h"
 #include "text/trim.h"
@@ -35,7 +36,15 @@ bool doubts_stored_size(const ComparedObject& ensemble, const RolloutState& stat
   if (live == nullptr) return false;
   if (!annotation_text(live->tree, kResizingAnnotation).empty()) return true;
   const ComparedObject* own = size_job_of(ensemble, state);
-  if (own != nullptr) own = state.live.find(*own);
+  // In operator mode, this file has the size of the last plan.
+  const auto changes_environment = [&](const ComparedObject* config) {
+    const ComparedObject* old = state.before.find(*config);
+    const std::string_view text = old == nullptr ? "" : at(old->tree, "data").text_at("env.sh");
+    return !text.empty() && text.find("CLUSTER_SIZE=" + std::to_string(desired_replicas(ensemble.tree))) == std::string_view::npos &&
+           state.changes.contains(config);
+  };
+  if (own == nullptr) return std::ranges::any_of(state.made_of.at(ensemble.node->origin), changes_environment);
+  own = state.live.find(*own);
   return std::ranges::any_of(state.gone, [&](const ComparedObject* object) {
     const ComparedObject* other = stores_other_size(*object, ensemble) ? state.live.find(*object) : nullptr;
     return other != nullptr && (own == nullptr || !is_created_before(*other, *own));
@@ -70,12 +79,19 @@ Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::ve
   });
   store_size(ensemble, state, actions);
   actions.insert(actions.end() - (actions.back().is<op::Exec>() ? 1 : 2), first.begin(), first.end());
-  return steps::annotate("Record that " + title + " has its new size", ensemble, kResizingAnnotation, {});
+  Action last = steps::annotate("Record that " + title + " has its new size", ensemble, kResizingAnnotation, {});
+  last.preconditions.replicas = {desired_replicas(ensemble.tree)};
+  return last;
 }
 
 bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions) {
   const ComparedObject* live = state.live.find(ensemble);
-  if (live == nullptr || live->tree.find("status") == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) > 0) return false;
+  if (live == nullptr || live->tree.find("status") == nullptr) return false;
+  // Members that another program has stopped can still count for the quorum, although the others seem to be ready.
+  const std::int64_t running = desired_replicas(live->tree);
+  const std::int64_t known = std::max(state.live.pods_with_claims(ensemble, running), live_pod_count(ensemble, state.live));
+  const std::int64_t ready = std::min(running, integer_at(live->tree, {"status", "readyReplicas"}));
+  if (ready > 0 && (desired_replicas(ensemble.tree) <= running || ready * 2 > known)) return false;
   if (annotation_text(live->tree, kResizingAnnotation) != "pending") {
     actions.push_back(
         steps::annotate("Record that " + title_of(ensemble) + " must store its size", ensemble, kResizingAnnotation, "pending"));

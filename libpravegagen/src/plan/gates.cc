@@ -49,14 +49,14 @@ std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutSta
   return out;
 }
 
-void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::int64_t replicas, const RolloutState& state, Stage& stage) {
+void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, const RolloutState& state,
+                  Stage& stage) {
   std::vector<Action> first;
   const auto await = [&](const ReadyPods& pods) {
-    if (pods.replicas == 0) return;
     first.push_back(steps::none_missing(set.namespace_, pods));
     require_ready(set, pods, stage);
   };
-  await({set.name, replicas});
+  if (replicas != 0) await({set.name, replicas.value_or(0)});
   for (const ReadyPods& pods : awaited_peers(set, state)) {
     const ComparedObject peer = named_object({set.api_version, set.kind, set.namespace_, pods.set});
     const std::string problem = state.changed.contains(state.after.find(peer)) ? std::string() : state.live.unsettled(peer);

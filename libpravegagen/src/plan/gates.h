@@ -23,7 +23,8 @@ void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stag
 
 // Adds the checks for replacing the pods of a rendered StatefulSet. The Job that checks the ledgers uses the pod template of `client`.
 // The stage must be complete, because its writes repeat the checks of the pods as preconditions.
-void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::int64_t replicas, const RolloutState& state, Stage& stage);
+void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, const RolloutState& state,
+                  Stage& stage);
 
 // Marks the stage as disruptive if it restarts the only pod of a component.
 void note_only_pod(const ComparedObject& workload, std::int64_t replicas, const RolloutState& state, Stage& stage);

@@ -14,6 +14,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/bookie_repair.h"
+#include "plan/creation.h"
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
@@ -81,14 +82,6 @@ void describe_rollback(std::vector<Action>& actions) {
   for (Action& action : actions) {
     if (action.is<op::Change>()) action.what = "Restore the previous " + action.object.title();
   }
-}
-
-// The update of a StatefulSet requires the planned replica count, because it would otherwise stop the pods that another program has added.
-Action change_from(const ComparedObject& workload, std::optional<std::int64_t> from) {
-  Action action = steps::change(workload, workload.tree);
-  const std::optional<std::int64_t> to = replicas_of(workload);
-  if (workload.kind == "StatefulSet" && from && to) action.preconditions.replicas = from == to ? std::vector{*to} : std::vector{*from, *to};
-  return action;
 }
 
 class GroupPlanner {
@@ -173,16 +166,9 @@ class GroupPlanner {
     const ComparedObject* before = state_.before.find(*ensemble);
     if (before != nullptr && (replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
       if (!postpone_resize(*ensemble, state_, stage.actions)) resized_ = begin_resize(*ensemble, state_, stage.actions);
-    } else if (group.has_size_job || (before == nullptr && orphaned_pods(*ensemble) > 0)) {
+    } else if (group.has_size_job || (before == nullptr && live_pod_count(*ensemble, state_.live) > 0)) {
       store_size(*ensemble, state_, stage.actions);
     }
-  }
-
-  // A plan that is interrupted while it recreates a StatefulSet leaves the pods running. Returns one more than their highest ordinal.
-  [[nodiscard]] std::int64_t orphaned_pods(const ComparedObject& set) const {
-    std::int64_t count = state_.live.pods_with_claims(set, 0);
-    while (count > 0 && ServerPod{set, count - 1}.live_pod(state_.live) == nullptr) --count;
-    return count;
   }
 
   void change_recovery_delay(const Group& group, Stage& stage) const {
@@ -203,35 +189,10 @@ class GroupPlanner {
     for (const Change& change : changes) actions.push_back(steps::change(*change.after, change.after->tree));
   }
 
-  [[nodiscard]] bool lacks_new_claims(const ComparedObject& set) const {
-    return std::ranges::any_of(claim_templates(set), [&](const std::string& one) { return !state_.live.has_claim(set, one, 0); });
-  }
-
   void add_workload(const Group& group, const Change& change, Stage stage) {
-    const std::string name = title_of(*change.after);
     state_.changed.insert(change.after);
     if (change.before == nullptr) {
-      state_.out.expected.push_back(expected_new(*change.after));
-      stage.title = "Create " + group_title(group.component, *group.origin) + ": " + name;
-      if (state_.live.pods_with_claims(*change.after, 0) > 0)
-        stage.notes.push_back("The new pods reuse existing PVCs from a previous installation, including their data.");
-      if (group.component == Component::bookie && !state_.removals.empty()) {
-        stage.notes.push_back(
-            "The new bookies run alongside the old ones until those are decommissioned. By default, all bookies of one BookkeeperCluster, "
-            "old or new, need separate nodes.");
-      }
-      ComparedObject set = *change.after;
-      if (const std::int64_t pods = orphaned_pods(set); group.component == Component::bookie && pods > desired_replicas(set.tree)) {
-        set.tree = with(set, "spec.replicas", pods);
-        remove_bookies(*change.after, pods);
-      }
-      stage.actions.push_back(steps::apply({&set}));
-      if (orphaned_pods(set) > 0 && lacks_new_claims(set)) {
-        stage.gates.push_back(steps::replace_pods(set, desired_replicas(set.tree), steps::PodOrder::first_first));
-      }
-      add_gate(set, true, replicas_of(set), stage);
-      stage.rollback.clear();
-      state_.out.stages.push_back(std::move(stage));
+      add_creation(group, *change.after, std::move(stage), state_);
       return;
     }
     WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
@@ -278,7 +239,13 @@ class GroupPlanner {
     }
     note_clients(change.clients, stage);
     grow_claims(after, what, state_.live, stage);
-    if (what.recreate) take_down(after, what, stage);
+    if (what.recreate) {
+      take_down(after, what, stage);
+      // The stage must not expand a PVC or change the configuration for a workload that the API server rejects.
+      const auto is_write = [](const Action& one) { return one.manifests() != nullptr || one.is<op::Patch>() || one.is<op::Label>(); };
+      const auto first = std::ranges::find_if(stage.actions, is_write);
+      if (first != stage.actions.end()) first->preconditions.dry_run = stage.actions.back().preconditions.dry_run;
+    }
     // The controller creates no further pod while an old pod lacks a new PVC.
     const bool grows_later = !what.new_claims.empty() && what.scales() && !what.shrinks();
     const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
@@ -326,7 +293,7 @@ class GroupPlanner {
 
   // A pod that is replaced while another one is missing is one too many.
   void see_others(const Group& group, const Change& change, std::optional<std::int64_t> replicas, Stage& stage) const {
-    if (change.after->kind != "StatefulSet" || !replicas) return;
+    if (change.after->kind != "StatefulSet") return;
     if (const std::string state = state_.live.unsettled(*change.after); !state.empty()) {
       stage.notes.push_back("The previous rollout has not finished: " + state + ".");
     }
@@ -337,13 +304,14 @@ class GroupPlanner {
     const bool updates_config = !has_repair_ && &change == &group.workloads.front() &&
                                 std::ranges::any_of(group.supports, [](const Change& one) { return one.after->kind == "ConfigMap"; });
     const bool has_new_config = !updates_config && checksum(change.before) != checksum(change.after);
-    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, *replicas, state_, stage);
+    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, replicas, state_, stage);
   }
 
   // An autoscaler counts the pods where there is no number; it must not count on when there is one again.
   void change_workload(const ComparedObject& workload, const WorkloadChange& what, std::optional<std::int64_t> from,
                        std::optional<std::int64_t> replicas, std::vector<Action>& actions) {
     ComparedObject manifest = workload;
+    if (what.recreate && !replicas && !from) from = autoscaled_count(workload);
     if (const auto count = replicas || !what.recreate ? replicas : from) manifest.tree = with(workload, "spec.replicas", *count);
     if (replicas && !what.recreate) {
       stop_scaler(workload, actions);
@@ -354,7 +322,18 @@ class GroupPlanner {
     Action& write = actions.emplace_back(what.recreate ? steps::apply({&manifest}) : change_from(manifest, from));
     write.is_irreversible =
         !what.new_claims.empty() || names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
+    if (what.recreate && !replicas && from) actions.push_back(steps::change(workload, workload.tree));
     if (what.pods && replicas && is_ordered(workload)) actions.push_back(steps::delete_broken(workload, *replicas));
+  }
+
+  // A workload that is created without a replica count gets one pod. Without the live count, only the autoscaler's maximum stops no pod.
+  [[nodiscard]] std::optional<std::int64_t> autoscaled_count(const ComparedObject& workload) const {
+    if (const ComparedObject* live = state_.live.find(workload); live != nullptr && replicas_of(*live)) return replicas_of(*live);
+    for (const ComparedObject* object : state_.made_of.at(workload.node->origin)) {
+      if (at(object->tree, {"spec", "scaleTargetRef"}).text_at("name") == workload.name)
+        return integer_at(object->tree, {"spec", "maxReplicas"});
+    }
+    return std::nullopt;
   }
 
   void stop_scaler(const ComparedObject& workload, std::vector<Action>& actions) {
@@ -401,17 +380,12 @@ class GroupPlanner {
     return found == objects.end() ? nullptr : *found;
   }
 
-  void remove_bookies(const ComparedObject& set, std::int64_t pods) {
-    const std::int64_t wanted = desired_replicas(set.tree);
-    state_.removals.push_back({set, state_.live.pods_with_claims(set, pods), wanted, pods, change_from(set, wanted)});
-  }
-
   void take_away(const Group& group, const Change& change, const WorkloadChange& what, bool precedes_change) {
     const ComparedObject& after = *change.after;
     const std::int64_t pods = *what.replicas_before;
     const Action settled = change_from(after, what.replicas_after);
     if (group.component == Component::bookie) {
-      remove_bookies(after, pods);
+      state_.removals.push_back({after, state_.live.pods_with_claims(after, pods), *what.replicas_after, pods, settled});
       return;
     }
     Stage stage;
@@ -431,6 +405,7 @@ class GroupPlanner {
     if (!precedes_change) stage.actions.push_back(settled);
     if (!precedes_change && what.updates_itself) stage.gates.push_back(steps::rolled_out(after));
     stage.rollback = {steps::change(after, with(precedes_change ? *change.before : after, "spec.replicas", pods))};
+    for (std::int64_t count = *what.replicas_after; count <= pods; ++count) stage.rollback.front().preconditions.replicas.push_back(count);
     stage.rollback.front().what = "Scale " + title_of(after) + " back to " + std::to_string(pods);
     state_.out.stages.push_back(std::move(stage));
   }

@@ -235,6 +235,10 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
   }
 }
 
+bool gets_new_volumes(const ServerPod& pod, const RolloutInput& input, const LiveState& live) {
+  return !pod.is_ready(live) && std::ranges::any_of(input.replace, [&](const std::string& value) { return names_pod(value, pod); });
+}
+
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {
   const std::vector<ServerPod> pods = replaceable_pods(input);
   for (const std::string& value : input.replace) {

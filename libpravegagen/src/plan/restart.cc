@@ -207,7 +207,8 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   stage.actions.push_back({concat({"Restart the pods of ", title_of(workload), is_set ? " one at a time, highest ordinal first" : ""}),
                            op::Restart{}, reference_of(workload)});
   if (is_set && replicas_of(workload)) stage.actions.back().preconditions.replicas = {current_replicas(workload, state)};
-  if (is_set) gate_rollout(workload, workload, current_replicas(workload, state), state, stage);
+  if (is_set)
+    gate_rollout(workload, workload, replicas_of(workload) ? std::optional(current_replicas(workload, state)) : std::nullopt, state, stage);
   if (!is_set) stage.gates.push_back(steps::rolled_out(workload));
   state.out.stages.push_back(std::move(stage));
 }

@@ -171,9 +171,8 @@ bool stores_recovery_delay(const ComparedObject& job, std::string_view seconds) 
   return false;
 }
 
-// Without a PVC, only this Job records that the bookie can be read-only.
 ComparedObject drain_job(const ServerPod& pod) {
-  return pod_job(pod, {"drain", names::kBookieDecommissionJob, std::string(kDrainBookie), true, !pod.claims().empty()}, {});
+  return pod_job(pod, {"drain", names::kBookieDecommissionJob, std::string(kDrainBookie)}, {});
 }
 
 ComparedObject stopped_bookie_job(const ServerPod& pod) {

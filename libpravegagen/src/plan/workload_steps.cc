@@ -61,6 +61,13 @@ bool is_upgrade(const WorkloadChange& what) {
   return version_step(before, after) == VersionStep::up;
 }
 
+Action change_from(const ComparedObject& workload, std::optional<std::int64_t> from) {
+  Action action = steps::change(workload, workload.tree);
+  const std::optional<std::int64_t> to = replicas_of(workload);
+  if (workload.kind == "StatefulSet" && from && to) action.preconditions.replicas = from == to ? std::vector{*to} : std::vector{*from, *to};
+  return action;
+}
+
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {
   if (!what.image_after.empty() && has_way_back) {
     stage.notes.push_back(

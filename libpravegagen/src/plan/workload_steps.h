@@ -19,6 +19,9 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 // Whether the new image has a higher version.
 [[nodiscard]] bool is_upgrade(const WorkloadChange& what);
 
+// The update of a StatefulSet requires the planned replica count, because it would otherwise stop the pods that another program has added.
+[[nodiscard]] Action change_from(const ComparedObject& workload, std::optional<std::int64_t> from);
+
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
 void grow_claims(const ComparedObject& workload, const WorkloadChange& what, const LiveState& live, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.

@@ -99,8 +99,7 @@ class Stepper {
 
   std::optional<NextStep> continue_plan() {
     std::optional<NextStep> out = reconcile::continue_plan(plan_, input_.seen, outcome_);
-    follows_plan_ = outcome_.verdict == execution::Verdict::finished;
-    if (follows_plan_) progress_.set("finished", true);
+    if (outcome_.verdict == execution::Verdict::finished) progress_.set("finished", true);
     progress_.erase("completes");
     if (out && plan_.tasks().empty()) progress_.set("completes", true);  // The writes of this step are the last ones of the plan.
     return out;
@@ -130,7 +129,7 @@ class Stepper {
     PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), input_.run, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
-    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, follows_plan_, progress_);
+    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, progress_);
     if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
     complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
     if (diagnostics_.has_errors()) return {};
@@ -141,6 +140,9 @@ class Stepper {
     const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
     NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
     if (out.state == State::done) out.message = std::move(tolerated.description);
+    out.has_wrong_count = std::ranges::any_of(plan.differences, [](const ObjectDifference& one) {
+      return is_workload(one.object) && (one.kind == ChangeKind::added || changes_field(one, "spec.replicas"));
+    });
     out.plan = plan_value(plan);
     return out;
   }
@@ -173,7 +175,10 @@ class Stepper {
     std::optional<NextStep> out = continue_plan();
     // Nothing has been written yet, so the next call can plan again. A new plan would run a failed Job again instead of reporting it.
     if (!out || (out->state != State::write && !awaits_job())) plan_.start(Stages());
-    if (!out) return follows_plan_ ? NextStep() : NextStep{.state = State::blocked, .reason = "Conflict", .message = outcome_.detail};
+    if (!out)
+      return outcome_.verdict == execution::Verdict::finished
+                 ? NextStep()
+                 : NextStep{.state = State::blocked, .reason = "Conflict", .message = outcome_.detail};
     return std::move(*out);
   }
 
@@ -183,7 +188,6 @@ class Stepper {
   execution::Execution plan_;
   execution::Outcome outcome_;
   std::string rendered_digest_;
-  bool follows_plan_ = false;  // A plan has finished in this call.
 };
 
 // A status that pravegagen computed does not show that an upstream operator runs the cluster.

@@ -70,7 +70,7 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
   }
   if (reason == "WriteFailed") is_stalled = has_failed_for_long(resource, now);
   // A cluster that only waits for an approval runs what its resource specifies.
-  if (step.reason != "ApprovalRequired") health.conditions[0] = {"Ready", false, reason, message};
+  if (step.reason != "ApprovalRequired" || step.has_wrong_count) health.conditions[0] = {"Ready", false, reason, message};
   health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
   health.conditions[2] = is_stalled ? Condition{"Stalled", true, reason, message} : Condition{"Stalled"};
   return true;

@@ -47,8 +47,7 @@ void note_stored_content(const std::vector<ComparedObject>& live, Value& progres
   progress.set("stored", std::move(stored));
 }
 
-Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live, bool follows_plan,
-                           Value& progress) {
+Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live, Value& progress) {
   const ObjectIndex index(live);
   Value::List tolerated;
   // Without a generation, a quick change by another program looks like one by a webhook, so the update is tried several times.
@@ -60,7 +59,7 @@ Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std
     const Value digest = difference_digest(difference);
     const ComparedObject* object = index.find(difference.object);
     const bool is_stored = object != nullptr && at(progress, "stored").text_at(object_key(*object)) == content_digest(object->tree);
-    const std::int64_t failed = follows_plan && is_stored ? integer_at(progress, {"attempts", digest.string()}) : 0;
+    const std::int64_t failed = is_stored ? integer_at(progress, {"attempts", digest.string()}) : 0;
     const bool is_from_admission = failed >= (is_workload(difference.object) ? 1 : kAttempts);
     const bool scales = changes_field(difference, "spec.replicas");
     const bool is_tolerated = !scales && (is_from_admission || std::ranges::count(items(at(progress, "tolerated")), digest) > 0);

@@ -19,8 +19,8 @@ struct Tolerated {
   bool is_replica_count = false;  // That difference cannot be tolerated, so it blocks the plan.
 };
 
-// Removes the tolerated differences, and stores their digests in progress.tolerated. `follows_plan` says that a plan has just finished.
+// Removes the tolerated differences, and stores their digests in progress.tolerated.
 [[nodiscard]] Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live,
-                                         bool follows_plan, Value& progress);
+                                         Value& progress);
 
 }  // namespace pvg::reconcile

@@ -1,0 +1,88 @@
+#include "plan/creation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/expectation.h"
+#include "plan/gates.h"
+#include "plan/workload_steps.h"
+
+namespace pvg {
+
+namespace {
+
+// The revision of a template is unknown before it is stored, so the image and the checksum of the configuration stand for it.
+bool runs_template(const ComparedObject* pod, const Value& pod_template) {
+  const auto image = [](const Value& one) {
+    const Value::List& containers = items(at(one, {"spec", "containers"}));
+    return containers.empty() ? "" : containers.front().text_at("image");
+  };
+  constexpr std::string_view kChecksum = "pravegagen.io/checksum";
+  return pod == nullptr ||
+         (image(pod->tree) == image(pod_template) && annotation_text(pod->tree, kChecksum) == annotation_text(pod_template, kChecksum));
+}
+
+// With OnDelete, the plan replaces the outdated pods itself. An ordered controller already waits for all other pods.
+void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState& state, Stage& stage) {
+  const std::int64_t wanted = replicas_of(workload).value_or(pods);
+  const bool adds_claims =
+      std::ranges::any_of(claim_templates(workload), [&](const std::string& one) { return !state.live.has_claim(workload, one, 0); });
+  if (adds_claims || !runs_template(ServerPod{workload, 0}.live_pod(state.live), at(workload.tree, {"spec", "template"}))) {
+    stage.risk = std::max(stage.risk, Risk::rolling);
+  }
+  if (pods > wanted) stage.risk = std::max(stage.risk, Risk::disruptive);
+  ComparedObject set = workload;
+  const std::int64_t count = is_ordered(set) ? wanted : adds_claims ? pods : std::max(pods, wanted);
+  set.tree.find("spec")->set("replicas", count);
+  ComparedObject held = set;
+  if (rolls_in_parallel(set.tree)) held.tree.find("spec")->set("updateStrategy", Value::map({{"type", "OnDelete"}}));
+  stage.actions.push_back(steps::apply({&held}));
+  if (adds_claims) stage.gates.push_back(steps::replace_pods(held, count, steps::PodOrder::first_first));
+  add_gate(held, true, count, stage);
+  for (const ReadyPods& peer : awaited_peers(workload, state)) require_ready(workload, peer, stage);
+  if (held.tree == workload.tree) return;
+  if (count > wanted && workload.node->component == Component::bookie) {
+    stage.gates.push_back(change_from(set, count));
+    state.removals.push_back({workload, state.live.pods_with_claims(set, count), wanted, count, change_from(workload, wanted)});
+    return;
+  }
+  if (count > wanted) stage.gates.push_back(steps::scale(set, wanted));
+  stage.gates.push_back(change_from(workload, std::min(count, wanted)));
+  add_gate(workload, true, replicas_of(workload), stage);
+}
+
+}  // namespace
+
+std::int64_t live_pod_count(const ComparedObject& set, const LiveState& live) {
+  if (set.kind != "StatefulSet") return 0;
+  const auto exists = [&](std::int64_t ordinal) { return ServerPod{set, ordinal}.live_pod(live) != nullptr; };
+  std::int64_t count = live.pods_with_claims(set, desired_replicas(set.tree));
+  while (exists(count)) ++count;
+  while (count > 0 && !exists(count - 1)) --count;
+  return count;
+}
+
+void add_creation(const Group& group, const ComparedObject& workload, Stage stage, RolloutState& state) {
+  state.out.expected.push_back(expected_new(workload));
+  stage.title = "Create " + group_title(group.component, *group.origin) + ": " + title_of(workload);
+  if (state.live.pods_with_claims(workload, 0) > 0) {
+    stage.notes.emplace_back("The new pods reuse existing PVCs from a previous installation, including their data.");
+  }
+  if (group.component == Component::bookie && !state.removals.empty()) {
+    stage.notes.emplace_back(
+        "The new bookies run alongside the old ones until those are decommissioned. By default, all bookies of one BookkeeperCluster, "
+        "old or new, need separate nodes.");
+  }
+  if (const std::int64_t pods = live_pod_count(workload, state.live); pods > 0) {
+    adopt_pods(workload, pods, state, stage);
+  } else {
+    stage.actions.push_back(steps::apply({&workload}));
+    add_gate(workload, true, replicas_of(workload), stage);
+  }
+  stage.rollback.clear();
+  state.out.stages.push_back(std::move(stage));
+}
+
+}  // namespace pvg
