@@ -101,6 +101,7 @@ tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARG
 tier_test(extended all-seeds SECONDS 1800 COMMAND ${python} tests/simulation/seeds.py ${tool} $<TARGET_FILE:call_driver>
   $<TARGET_FILE_DIR:cluster_client> --library=1-10000 --apply=1-100 --script=1-100)
 tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
+tier_test(extended bookie-shells NEEDS servers micromamba LOCKS maven servers-3 COMMAND ${python} tests/differential/servers/bookie_jobs.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
 tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)

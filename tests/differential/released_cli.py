@@ -9,6 +9,10 @@ CLI_TESTS = pathlib.Path(__file__).resolve().parents[1] / "cli"
 CORRECTIONS = {
     # `status` exits with 5 while too few bookies are writable. The case passes that code to jq, which fails and ends the case early.
     "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
+    # This is the exit code of grep: scripts now call functions, so no line starts with "kubectl".
+    "plan-live-namespace": ["exit code 0 is now 1"],
+    # The stub becomes ready after eight calls. It gets there sooner, because `status` now also reads the context.
+    "status-kubectl": ["printed exit codes [1 5 3 1 1 2 2 2] are now [1 5 3 2 2 2]"],
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {
@@ -53,6 +57,11 @@ def printed_exit_codes(script, text):
     return re.findall(rf"(?m)^(?:{prefixes})([1-5]|70)(?:: |$)", text) if "$?" in script else []
 
 
+def count_nulls(text):
+    """Ignores kubectl commands, whose merge patches delete fields with null."""
+    return len(re.findall(r"\bnull\b", re.sub(r"kubectl .*", "", text)))
+
+
 def differences(script, released, current):
     if (old := released["exit", ""].strip()) != (new := current["exit", ""].strip()):
         yield f"exit code {old} is now {new}"
@@ -62,7 +71,7 @@ def differences(script, released, current):
         if (old := printed_exit_codes(script, text)) != (new := printed_exit_codes(script, current[section])):
             yield f"printed exit codes [{' '.join(old)}] are now [{' '.join(new)}]"
         yield from (f"JSON key {key} is missing" for key in sorted(json_keys(text) - json_keys(current[section])))
-        if "jq " in script and len(re.findall(r"\bnull\b", current[section])) > len(re.findall(r"\bnull\b", text)):
+        if "jq " in script and count_nulls(current[section]) > count_nulls(text):
             yield "jq prints null for a key that had a value"
 
 

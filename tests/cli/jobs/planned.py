@@ -59,7 +59,7 @@ def plan_scripts(tool):
 
 def localized(script, directory):
     """Makes a script use the directory for its files and for the program `bookkeeper`, and the loopback address for its bookie."""
-    script = script.replace("/tmp/", f"{directory}/").replace("/opt/bookkeeper/bin/", f"{directory}/")
+    script = script.replace("/tmp/", f"{directory}/job-").replace("/opt/bookkeeper/bin/", f"{directory}/")
     for service in ("'bk-bookie-headless'", "bk-bookie-headless"):
         script = script.replace(f'"$pod".{service}', "127.0.0.1")
     assert "/dev/tcp" not in script or "127.0.0.1" in script
