@@ -20,7 +20,9 @@ def desired_workloads(world):
 
 
 def unready_pods(world, resource_name=""):
-    names = [name for workload in desired_workloads(world) for name in pod_names(workload)]
+    # The count of an autoscaled workload is in the live object.
+    workloads = [one if "replicas" in one["spec"] else world.cluster.get(one["kind"], one["metadata"]["name"]) for one in desired_workloads(world)]
+    names = [name for workload in workloads if workload for name in pod_names(workload)]
     return [name for name in names if name.startswith(resource_name) and not is_ready(world.cluster.get("Pod", name))]
 
 

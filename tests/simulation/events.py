@@ -30,7 +30,11 @@ def fail_pod(world, random):
 def evict_pod(world, random):
     if not (name := choose_pod(world, random)):
         return None
+    is_controller = server_of(world.cluster.get("Pod", name)).endswith("controller")
     world.cluster.delete("Pod", name)
+    # A Deployment stops counting a pod as soon as it terminates. A StatefulSet does not.
+    if is_controller:
+        world.cluster.refresh_statuses()
     return f"Pod/{name} is evicted"
 
 

@@ -24,15 +24,17 @@ from scenarios import (
     UPSTREAM_BOOKKEEPER,
     ZOOKEEPER,
     Change,
+    Deployment,
     restart,
     scale,
     upgrade,
     volume,
 )
-from simulation import converge, create_world, format_trace
+from simulation import converge, create_world, format_trace, world_of_seed
 from world import Event
 
 PRAVEGAGEN, CALL_DRIVER, HELPERS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
+STORES = "pravega-pravega-segment-store"
 LIBRARY = Library(CALL_DRIVER)
 
 
@@ -133,6 +135,47 @@ class Scenarios:
         self.finish()
         self.assertEqual(self.writes("template"), [])
 
+    def test_old_anti_affinity_is_removed_before_a_scale_up(self):
+        specs = merged(HARDENED.specs, {ZK: {"replicas": 1}, PV: {"pravega": {"controllerReplicas": 1, "segmentStoreReplicas": 1}}})
+        self.start(Deployment("five nodes", specs, ("nodes=5",), nodes=5), scale(BK, 7))
+        self.finish()
+        self.assertLess(*(self.world.writes.index(self.writes(text)[0]) for text in ("bk-bookie template", "replicas=7")))
+
+    def start_autoscaled(self, pravega):
+        specs = merged(HARDENED.specs, {PV: {"pravega": {"segmentStoreReplicas": None}}})
+        self.start(Deployment("autoscaled", specs, ("autoscaling.segmentStore={min: 2, max: 8}",)), Change("change", {PV: {"pravega": pravega}}))
+        events.scale_to(self.world, STORES, 4)
+        self.cluster.settle()
+
+    def test_recreation_keeps_the_count_of_an_autoscaler(self):
+        self.start_autoscaled({"segmentStoreHeadlessSvcNameSuffix": "renamed"})
+        self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+        spec = self.cluster.get("StatefulSet", STORES)["spec"]
+        self.assertEqual((spec["replicas"], spec["serviceName"]), (4, "pravega-renamed"))
+
+    def test_rollout_waits_for_autoscaled_pods(self):
+        self.start_autoscaled({"segmentStorePodAnnotations": {"a": "b"}})
+        self.cluster.fail_pod(f"{STORES}-2")
+        self.assertIn(f"{STORES}-2", self.driver.run(self.world).message)
+        self.assertEqual(self.writes("template"), [])
+
+    def test_orphaned_pods_are_not_replaced_while_one_is_missing(self):
+        self.start(HARDENED, upgrade(BK, "4.17.3"))
+        self.cluster.delete("StatefulSet", "bk-bookie", "Orphan")
+        self.cluster.settle()
+        self.cluster.lose_pod("bk-bookie-0")
+        uid = self.cluster.get("Pod", "bk-bookie-4").uid
+        self.assertEqual((self.driver.run(self.world).state, self.cluster.get("Pod", "bk-bookie-4").uid), ("blocked", uid))
+        self.cluster.rejected_pods.clear()
+        self.cluster.settle()
+        self.finish()
+
+    def test_stopped_members_start_before_the_size_is_stored(self):
+        self.start(ZOOKEEPER, NO_CHANGE)
+        events.scale_to(self.world, "zk", 1)
+        self.finish()
+        self.assertLess(*(self.world.writes.index(self.writes(text)[0]) for text in ("replicas=3", "apply Job")))
+
 
 class ClientScenarios(Scenarios):
     """The scenarios that need options or deployments which the operator does not have."""
@@ -227,6 +270,12 @@ class KubectlScenarios(ClientScenarios):
 
 class NextTest(ClientScenarios, unittest.TestCase):
     driver = drivers.Next(LIBRARY)
+
+    def test_seeds_with_rare_sequences(self):
+        for seed in (110, 141, 270, 283, 285, 362, 402, 544, 756, 900, 1069, 1140, 1295, 1381, 1422, 1459, 1488, 1609, 1669,
+                     2843, 3112, 4656, 4657, 4813, 4851, 4868, 4998, 5582, 5968):
+            with self.subTest(seed):
+                self.assertEqual(converge(world_of_seed(self.driver if seed % 8 else ReconcileTest.driver, seed)), "done")
 
     def test_unknown_operation_in_the_progress_is_not_skipped(self):
         def rename_operation(world, _):

@@ -84,6 +84,15 @@ Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Clu
   return {};
 }
 
+Outcome check_pod_is_wanted(const ObjectRef& pod, Cluster& cluster) {
+  const ObjectRef name = stateful_set(pod.namespace_, pod.name.substr(0, pod.name.rfind('-')));
+  const Value set = cluster.find(name);
+  for (std::int64_t i = 0; i < desired_replicas(set); ++i) {
+    if (name.pod(i).name == pod.name) return {};
+  }
+  return set.is_null() ? missing_object(name) : unexpected_count(set);
+}
+
 // The API server cannot enforce the conditions on pods, so those are read last.
 Outcome check_preconditions(const Action& action, const Value& object, Cluster& cluster, const Policy& policy) {
   const Preconditions& required = action.preconditions;

@@ -20,6 +20,8 @@ namespace pvg::execution {
 [[nodiscard]] Outcome check_count(const Value& workload, std::string_view field, std::string_view adjective, std::int64_t count);
 [[nodiscard]] Outcome check_job(const Value& job);
 [[nodiscard]] Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Cluster& cluster, const Policy& policy);
+// The StatefulSet of an absent pod is going to create it.
+[[nodiscard]] Outcome check_pod_is_wanted(const ObjectRef& pod, Cluster& cluster);
 // `object` is the live object of the action.
 [[nodiscard]] Outcome check_preconditions(const Action& action, const Value& object, Cluster& cluster, const Policy& policy);
 

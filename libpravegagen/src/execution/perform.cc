@@ -144,6 +144,7 @@ class ActionRun {
   // A condition that refers to an earlier generation does not describe the latest change.
   Outcome operator()(const op::AwaitReady& /*one*/) {
     if (!read() && target_.kind != "Pod") return missing_object(target_);
+    if (Outcome out = object_.is_null() ? check_pod_is_wanted(target_, cluster_) : Outcome(); !is_met(out)) return out;
     const std::int64_t observed = integer_at(condition_of(object_, "Ready"), {"observedGeneration"});
     return is_pod_ready(object_) && (observed == 0 || observed >= generation_of(object_)) ? Outcome() : wait_for(target_, "is not ready");
   }

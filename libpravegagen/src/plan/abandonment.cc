@@ -28,7 +28,8 @@ Stage stage_for(const ComparedObject& rendered, std::string title) {
 std::int64_t restorable_count(const ComparedObject& set, std::int64_t wanted, const RolloutInput& input, const LiveState& live) {
   std::int64_t count = 0;
   const std::int64_t known = std::min(wanted, live.pods_with_claims(set, desired_replicas(set.tree) + 1));
-  while (count < known && (!is_retired({set, count}, live) || gets_new_volumes({set, count}, input, live))) ++count;
+  while (count < known && (!is_retired({set, count}, live) || (is_replaced({set, count}, input) && !ServerPod{set, count}.is_ready(live))))
+    ++count;
   return count == known ? wanted : count;
 }
 
@@ -93,8 +94,11 @@ class Abandonment {
     if (count > pods) {
       stage.actions.emplace_back(steps::scale(set, count)).preconditions.replicas = {pods};
       stage.notes.emplace_back("The stopped bookies start with their existing PVCs and data.");
+      for (std::int64_t i = pods; i < std::min(count, restorable) && !input_.replace.empty(); ++i) {
+        if (!is_replaced({set, i}, input_)) stage.gates.push_back(steps::pod_ready(set, i));
+      }
     }
-    // This stage waits for no pod, so it can precede a replacement.
+    // This stage precedes a replacement, whose Jobs need the other bookies.
     if (!stage.actions.empty()) out_.stages.insert(out_.stages.begin(), std::move(stage));
     for (const std::int64_t ordinal : drained) {
       const bool is_ready = ordinal < pods && ServerPod{set, ordinal}.is_ready(live_);

@@ -214,7 +214,10 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
     if (has_pod || !is_copied || pod.live_pod(live) != nullptr) stages.stages.push_back(removal_stage(removal, pod, live));
     retire(pod, has_pod, live, last.actions);
   }
-  if (removal.settled) last.actions.push_back(*removal.settled);
+  if (removal.settled) {
+    std::vector<ReadyPods>& required = last.actions.emplace_back(*removal.settled).preconditions.ready_pods;
+    std::ranges::copy_if(removal.peers, std::back_inserter(required), [](const ReadyPods& pods) { return pods.replicas > 0; });
+  }
   delete_replication_job(set, last.actions);
   stages.stages.push_back(std::move(last));
 }

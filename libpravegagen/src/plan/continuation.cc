@@ -54,6 +54,9 @@ void continue_from(const LiveState& live, Stages& stages) {
         }
         // An earlier stage can replace a pod, so its UID would be outdated.
         if (!gone.contains(key) && object.kind != "Pod") action.object.uid = live.uid_of(object);
+        // The new count is accepted only for a resumed script that cannot recognize the new StatefulSet by its UID.
+        if (action.is<op::Orphan>() && !action.object.uid.empty() && action.preconditions.replicas.size() > 1)
+          action.preconditions.replicas.pop_back();
         if (action.is<op::Delete>() || action.is<op::Orphan>()) gone.insert(key);
       }
     }

@@ -16,6 +16,11 @@ namespace pvg {
 
 namespace {
 
+// Operator mode renders no Job, so a plain apply changes the replica count without storing it. This annotation of a PVC reveals that.
+constexpr std::string_view kStoredSize = "pravegagen.io/stored-size";
+
+ComparedObject first_claim(const ComparedObject& ensemble) { return named_claim(ensemble.namespace_, "data-" + ensemble.name + "-0"); }
+
 const ComparedObject* size_job_of(const ComparedObject& ensemble, const RolloutState& state) {
   for (const ComparedObject* object : state.made_of.at(ensemble.node->origin)) {
     if (object->node->role == Role::size_job) return object;
@@ -36,14 +41,11 @@ bool doubts_stored_size(const ComparedObject& ensemble, const RolloutState& stat
   if (live == nullptr) return false;
   if (!annotation_text(live->tree, kResizingAnnotation).empty()) return true;
   const ComparedObject* own = size_job_of(ensemble, state);
-  // In operator mode, this file has the size of the last plan.
-  const auto changes_environment = [&](const ComparedObject* config) {
-    const ComparedObject* old = state.before.find(*config);
-    const std::string_view text = old == nullptr ? "" : at(old->tree, "data").text_at("env.sh");
-    return !text.empty() && text.find("CLUSTER_SIZE=" + std::to_string(desired_replicas(ensemble.tree))) == std::string_view::npos &&
-           state.changes.contains(config);
-  };
-  if (own == nullptr) return std::ranges::any_of(state.made_of.at(ensemble.node->origin), changes_environment);
+  if (own == nullptr) {
+    const ComparedObject* claim = state.live.find(first_claim(ensemble));
+    const std::string_view size = claim == nullptr ? "" : annotation_text(claim->tree, kStoredSize);
+    return !size.empty() && size != std::to_string(desired_replicas(ensemble.tree));
+  }
   own = state.live.find(*own);
   return std::ranges::any_of(state.gone, [&](const ComparedObject* object) {
     const ComparedObject* other = stores_other_size(*object, ensemble) ? state.live.find(*object) : nullptr;
@@ -78,6 +80,10 @@ Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::ve
     return is_other;
   });
   store_size(ensemble, state, actions);
+  if (actions.back().is<op::Exec>()) {
+    first.push_back(steps::annotate("Record the new size on " + title_of(first_claim(ensemble)), first_claim(ensemble), kStoredSize,
+                                    std::to_string(desired_replicas(ensemble.tree))));
+  }
   actions.insert(actions.end() - (actions.back().is<op::Exec>() ? 1 : 2), first.begin(), first.end());
   Action last = steps::annotate("Record that " + title + " has its new size", ensemble, kResizingAnnotation, {});
   last.preconditions.replicas = {desired_replicas(ensemble.tree)};

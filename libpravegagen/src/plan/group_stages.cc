@@ -247,9 +247,12 @@ class GroupPlanner {
       if (first != stage.actions.end()) first->preconditions.dry_run = stage.actions.back().preconditions.dry_run;
     }
     // The controller creates no further pod while an old pod lacks a new PVC.
-    const bool grows_later = !what.new_claims.empty() && what.scales() && !what.shrinks();
+    const bool finishes_claims = what.new_claims.empty() && state_.live.lacks_claims(*change.before);
+    const bool grows_later = what.scales() && !what.shrinks() &&
+                             (!what.new_claims.empty() || finishes_claims || repels_new_pods(*change.before, after, state_.live));
     const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
     change_workload(after, what, what.replicas_before, replicas, stage.actions);
+    if (finishes_claims && replicas) stage.gates.push_back(steps::replace_pods(after, *replicas, steps::PodOrder::first_first));
     if (what.recreate && after.kind == "StatefulSet") add_gate_of_new_set(after, what, replicas, stage);
     add_gate(after, what.updates_itself, replicas, stage);
     if (what.shrinks() && !is_stepwise) wait_for_fewer(after, what, stage);
@@ -258,6 +261,8 @@ class GroupPlanner {
     } else if (what.shrinks() && group.component == Component::zookeeper) {
       require_ready(after, {after.name, *what.replicas_after}, stage);
     }
+    for (const ReadyPods& peer : finishes_claims && !what.pods ? awaited_peers(after, state_) : std::vector<ReadyPods>())
+      require_ready(after, peer, stage);
     if (grows_later) {
       stage.gates.push_back(change_from(after, replicas));
       add_gate(after, what.updates_itself, what.replicas_after, stage);
@@ -265,7 +270,7 @@ class GroupPlanner {
     if (has_way_back) {
       Stage back;
       back.actions = std::move(stage.rollback);
-      change_workload(*change.before, what, replicas, what.replicas_before, back.actions);
+      change_workload(*change.before, what, grows_later ? what.replicas_after : replicas, what.replicas_before, back.actions);
       add_gate(after, what.updates_itself, what.replicas_before, back);
       stage.rollback = std::move(back.actions);
       describe_rollback(stage.rollback);
@@ -383,7 +388,8 @@ class GroupPlanner {
   void take_away(const Group& group, const Change& change, const WorkloadChange& what, bool precedes_change) {
     const ComparedObject& after = *change.after;
     const std::int64_t pods = *what.replicas_before;
-    const Action settled = change_from(after, what.replicas_after);
+    Action settled = change_from(after, what.replicas_after);
+    settled.preconditions.ready_pods = {{after.name}};  // It starts a rollout if another program has changed the pod template.
     if (group.component == Component::bookie) {
       state_.removals.push_back({after, state_.live.pods_with_claims(after, pods), *what.replicas_after, pods, settled});
       return;

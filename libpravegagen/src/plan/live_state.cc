@@ -129,7 +129,8 @@ bool LiveState::lacks_claims(const ComparedObject& set) const {
   if (!is_between_revisions(set)) return false;
   return std::any_of(templates.begin(), templates.end(), [&](const std::string& one) {
     for (std::int64_t i = 0; i < replicas_of(set).value_or(1); ++i) {
-      if (!has_claim(set, one, i)) return true;
+      const auto exists = [&](const std::string& claim) { return has_claim(set, claim, i); };
+      if (!exists(one) && std::ranges::any_of(templates, exists)) return true;
     }
     return false;
   });

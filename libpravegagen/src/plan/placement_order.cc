@@ -54,6 +54,18 @@ bool changes_placement(const ObjectDifference& workload) {
          });
 }
 
+bool repels_new_pods(const ComparedObject& before, const ComparedObject& after, const LiveState& live) {
+  const auto rules = [](const Value& pod) {
+    return at(pod, {"spec", "affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"});
+  };
+  if (after.kind != "StatefulSet") return false;
+  const Value wanted = rules(at(after.tree, {"spec", "template"}));
+  const Value old = rules(at(before.tree, {"spec", "template"}));
+  // An interrupted rolling update replaces the first pod last.
+  const ComparedObject* first = live.is_between_revisions(after) ? ServerPod{after, 0}.live_pod(live) : nullptr;
+  return (!old.empty() && !(old == wanted)) || (first != nullptr && wanted.empty() && !rules(first->tree).empty());
+}
+
 RolloutInput postpone_bookie_placement(RolloutInput& input, const LiveState& live) {
   const ObjectIndex before(input.before);
   const ObjectIndex after(input.after);

@@ -29,7 +29,10 @@ std::vector<ServerPod> replaceable_pods(const RolloutInput& input) {
     if (wanted.kind != "StatefulSet" || (component != Component::zookeeper && component != Component::bookie)) continue;
     const ComparedObject* set = before.find(wanted);
     if (set == nullptr || server_container(*set) == nullptr) continue;
-    for (std::int64_t i = 0; i < replicas_of(*set).value_or(1); ++i) out.push_back({*set, i});
+    // The plan first starts the requested bookies that another program has stopped.
+    const std::int64_t stopped =
+        is_bookies(*set) ? std::min(LiveState(input.state).pods_with_claims(*set, 0), replicas_of(wanted).value_or(1)) : 0;
+    for (std::int64_t i = 0; i < std::max(stopped, replicas_of(*set).value_or(1)); ++i) out.push_back({*set, i});
   }
   return out;
 }
@@ -235,8 +238,8 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
   }
 }
 
-bool gets_new_volumes(const ServerPod& pod, const RolloutInput& input, const LiveState& live) {
-  return !pod.is_ready(live) && std::ranges::any_of(input.replace, [&](const std::string& value) { return names_pod(value, pod); });
+bool is_replaced(const ServerPod& pod, const RolloutInput& input) {
+  return std::ranges::any_of(input.replace, [&](const std::string& value) { return names_pod(value, pod); });
 }
 
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {

@@ -12,8 +12,8 @@ namespace pvg {
 // Reports each value of --replace that does not name exactly one bookie or ZooKeeper pod.
 void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics);
 
-// Whether --replace names the pod, and the pod is not ready.
-[[nodiscard]] bool gets_new_volumes(const ServerPod& pod, const RolloutInput& input, const LiveState& live);
+// Whether --replace names the pod.
+[[nodiscard]] bool is_replaced(const ServerPod& pod, const RolloutInput& input);
 
 // These stages must come first, because all other stages wait for ready pods.
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages);

@@ -8,6 +8,7 @@
 
 #include "compare/workload_change.h"
 #include "operations/steps.h"
+#include "plan/creation.h"
 #include "plan/gates.h"
 #include "plan/references.h"
 #include "program/metadata.h"
@@ -72,7 +73,7 @@ class RestartFinder {
     if (restart_annotation(workload, state_) == kRestartRequested) return Restart{};
     if (!restart_annotation(workload, state_).empty()) return Restart{", continuing an interrupted restart"};
     const auto is_named = [&](const std::string& value) { return names_workload(value, workload); };
-    if (before != nullptr && std::ranges::any_of(input_.restart, is_named)) return Restart{};
+    if (std::ranges::any_of(input_.restart, is_named) && (before != nullptr || live_pod_count(workload, state_.live) > 0)) return Restart{};
     return std::nullopt;
   }
 

@@ -47,7 +47,8 @@ std::optional<NextStep> await_pravega(const GroupPass& pass, const std::vector<C
 }
 
 // The step has no progress, so the next step plans again and finds the marks.
-NextStep request_step(Value::List marks, std::vector<std::string> components) {
+NextStep request_step(Value::List marks, NextStep planned) {
+  std::vector<std::string>& components = planned.components;
   const std::string title = "Prepare the requested restart";
   const Value action = Value::map({{"title", title}, {"what", title}, {"component", components.empty() ? "" : components.front()}});
   return {.state = State::write,
@@ -55,7 +56,8 @@ NextStep request_step(Value::List marks, std::vector<std::string> components) {
           .message = title,
           .action = action,
           .writes = std::move(marks),
-          .components = std::move(components)};
+          .components = std::move(components),
+          .miscounted = std::move(planned.miscounted)};
 }
 
 // Returns the new status.pravegagen of a member. None of it describes a plan.
@@ -131,7 +133,7 @@ NextStep update_group(GroupPass& pass) {
     const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_finished_plan);
     pass.records.push_back(record_for(pass, member, out, is_settled, handled));
   }
-  if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out.components));
+  if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out));
   if (out.state != State::done) return out;
   out.progress = {};  // From here on, the status records what is complete.
   out.writes = std::move(marks);

@@ -5,6 +5,7 @@
 
 #include "commands/plan.h"
 #include "compare/object_shapes.h"
+#include "compare/workload_change.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "plan/owners.h"
@@ -69,10 +70,12 @@ class Stepper {
 
   NextStep step() {
     const std::string_view origin = find_origin(input_.seen.live, input_.rendered);
+    std::vector<std::string> miscounted = miscounted_components();
     reconcile::note_stored_content(input_.seen.live, progress_);
     std::optional<NextStep> out = plan_.tasks().empty() && progress_.find("completes") == nullptr ? std::nullopt : continue_plan();
     if (!out || is_due_for_new_plan(*out)) out = start_plan();
     out->origin = origin;
+    out->miscounted = std::move(miscounted);
     if (out->state == State::read) return std::move(*out);
     if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
     progress_.set("execution", out->state == State::done ? Value() : plan_.saved());
@@ -83,6 +86,17 @@ class Stepper {
   }
 
  private:
+  [[nodiscard]] std::vector<std::string> miscounted_components() const {
+    const ObjectIndex live(input_.seen.live);
+    std::vector<std::string> out;
+    for (const ComparedObject& object : input_.rendered) {
+      if (!is_workload(object) || !replicas_of(object)) continue;
+      const ComparedObject* same = live.find(object);
+      if (same == nullptr || replicas_of(*same) != replicas_of(object)) out.emplace_back(component_text(object.node->component));
+    }
+    return out;
+  }
+
   [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
   [[nodiscard]] bool has_requests() const {
     return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
@@ -140,9 +154,6 @@ class Stepper {
     const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
     NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
     if (out.state == State::done) out.message = std::move(tolerated.description);
-    out.has_wrong_count = std::ranges::any_of(plan.differences, [](const ObjectDifference& one) {
-      return is_workload(one.object) && (one.kind == ChangeKind::added || changes_field(one, "spec.replicas"));
-    });
     out.plan = plan_value(plan);
     return out;
   }

@@ -27,7 +27,7 @@ struct NextStep {
 
   std::vector<std::string> components = {};  // The components of the current and all later stages. An empty name stands for all.
   std::int64_t waited_seconds = 0;           // For how long a wait has made no progress.
-  bool has_wrong_count = false;              // A workload is missing, or its replica count differs from the input.
+  std::vector<std::string> miscounted = {};  // The components with a workload that is missing or has the wrong replica count.
   bool is_stalled = false;                   // The operator has reported the condition Stalled.
   bool has_finished_plan = false;            // A plan for this input is complete, including any requested restart or replacement.
   Value tolerated = {};                      // The digests of the tolerated differences (tolerance.h).

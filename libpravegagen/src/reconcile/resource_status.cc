@@ -52,6 +52,14 @@ bool has_failed_for_long(const Value& resource, std::string_view now) {
 bool describe_step(const NextStep& step, const Value& resource, std::string_view now, ClusterStatus& health) {
   if (step.state == State::done && health.conditions[0].holds && !step.message.empty()) health.conditions[0].message = step.message;
   const auto affects_it = [&](const std::string& component) { return affects(component, resource); };
+  if (step.state != State::done && std::ranges::any_of(step.miscounted, affects_it)) {
+    health.conditions[0] = {"Ready", false, "Updating", "A workload does not have the replica count of the spec"};
+  }
+  // The next plan replaces the outdated pods, so they need no user.
+  if (const Condition pods = health.conditions[2]; pods.reason == "OnDelete" && (step.state == State::wait || step.state == State::write)) {
+    health.conditions[1] = {"Reconciling", true, "Waiting", pods.message};
+    health.conditions[2] = {"Stalled"};
+  }
   if (step.state == State::done || (!step.components.empty() && std::ranges::none_of(step.components, affects_it))) return false;
   const bool is_current = step.components.empty() || affects_it(step.components.front());
   const std::string_view title = step.action.text_at("title");
@@ -70,7 +78,7 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
   }
   if (reason == "WriteFailed") is_stalled = has_failed_for_long(resource, now);
   // A cluster that only waits for an approval runs what its resource specifies.
-  if (step.reason != "ApprovalRequired" || step.has_wrong_count) health.conditions[0] = {"Ready", false, reason, message};
+  if (step.reason != "ApprovalRequired") health.conditions[0] = {"Ready", false, reason, message};
   health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
   health.conditions[2] = is_stalled ? Condition{"Stalled", true, reason, message} : Condition{"Stalled"};
   return true;

@@ -24,12 +24,14 @@ std::string difference_digest(const ObjectDifference& difference) {
 }  // namespace
 
 void note_writes(const std::vector<execution::Write>& writes, Value& progress) {
-  Value generations;
+  Value written;
   for (const execution::Write& write : writes) {
     const bool is_manifest = write.verb == execution::Write::Verb::apply || write.verb == execution::Write::Verb::update;
-    if (is_manifest) generations.set(reference_of(write.body).title(), generation_of(write.live));
+    if (is_manifest)
+      written.set(reference_of(write.body).title(),
+                  Value::map({{"generation", generation_of(write.live)}, {"replicas", desired_replicas(write.body)}}));
   }
-  progress.set("written", std::move(generations));
+  progress.set("written", std::move(written));
 }
 
 // A client does not pass the response to a write. The next read shows the same content unless the generation has risen a second time.
@@ -41,8 +43,9 @@ void note_stored_content(const std::vector<ComparedObject>& live, Value& progres
   for (const ComparedObject& object : live) {
     const std::string title = title_of(object);
     if (written.find(title) == nullptr) continue;
-    const bool is_only_write = generation_of(object.tree) <= integer_at(written, {title}) + 1;
-    stored.set(object_key(object), is_only_write ? content_digest(object.tree) : "");
+    const bool is_only_write = generation_of(object.tree) <= integer_at(written, {title, "generation"}) + 1;
+    stored.set(object_key(object), Value::map({{"digest", is_only_write ? content_digest(object.tree) : ""},
+                                               {"rescaled", desired_replicas(object.tree) != integer_at(written, {title, "replicas"})}}));
   }
   progress.set("stored", std::move(stored));
 }
@@ -58,14 +61,15 @@ Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std
     if (difference.kind != ChangeKind::changed || difference.fields.empty()) return false;
     const Value digest = difference_digest(difference);
     const ComparedObject* object = index.find(difference.object);
-    const bool is_stored = object != nullptr && at(progress, "stored").text_at(object_key(*object)) == content_digest(object->tree);
+    const Value stored = object == nullptr ? Value() : at(progress, {"stored", object_key(*object)});
+    const bool is_stored = object != nullptr && stored.text_at("digest") == content_digest(object->tree);
     const std::int64_t failed = is_stored ? integer_at(progress, {"attempts", digest.string()}) : 0;
     const bool is_from_admission = failed >= (is_workload(difference.object) ? 1 : kAttempts);
     const bool scales = changes_field(difference, "spec.replicas");
     const bool is_tolerated = !scales && (is_from_admission || std::ranges::count(items(at(progress, "tolerated")), digest) > 0);
     if (is_tolerated) tolerated.push_back(digest);
     attempts.set(digest.string(), std::min(failed, kAttempts) + 1);
-    if (scales ? is_from_admission : is_tolerated && out.description.empty()) {
+    if (scales ? is_from_admission && at(stored, "rescaled") == Value(true) : is_tolerated && out.description.empty()) {
       out = {concat({title_of(difference.object), " differs in ", scales ? "spec.replicas" : difference.fields.front().path,
                      ", because an admission webhook or another program changes it in every update"}),
              scales};
