@@ -418,7 +418,7 @@ export interface Action {
   operation: "apply" | "change" | "delete" | "orphan" | "scale" | "patch" | "label" | "exec" | "replacePods" | "deleteBrokenPods" | "restart" | "wait" | "skipIfGone";
   /** The target of the operation. Not set for apply, where the manifests identify the objects. */
   object?: Reference;
-  /** For scale, the desired number of replicas. For wait, the number of pods to wait for. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet. */
+  /** For scale, the desired number of replicas. For wait, the number of pods to wait for; with noneMissing, 0 means the current replica count. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet. */
   replicas?: number;
   /** For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order. */
   first?: number;
@@ -458,7 +458,7 @@ export interface Preconditions {
   readyPods?: ReadyPods[];
   /** Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist. */
   removedPod?: RemovedPod;
-  /** Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again. */
+  /** Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again. */
   drainedPod?: DrainedPod;
   /** Stop if the pod with this name is ready. */
   unreadyPod?: string;
@@ -472,6 +472,8 @@ export interface ReadyPods {
   statefulSet: string;
   replicas: number;
   strict?: boolean;
+  /** Stop if the StatefulSet has more replicas. */
+  exact?: boolean;
 }
 
 /** Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist. */
@@ -480,7 +482,7 @@ export interface RemovedPod {
   ordinal: number;
 }
 
-/** Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again. */
+/** Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again. */
 export interface DrainedPod {
   pod: string;
   job: string;

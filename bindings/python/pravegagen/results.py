@@ -353,7 +353,7 @@ class Action(Record):
     manifests: Optional[list[dict[str, Any]]]  #: The objects to pass to the command on standard input, as YAML documents or as a List.
     operation: Literal["apply", "change", "delete", "orphan", "scale", "patch", "label", "exec", "replacePods", "deleteBrokenPods", "restart", "wait", "skipIfGone"]  #: The effect of the command, for programs that use the Kubernetes API instead of a shell. Every operation is idempotent. Start the next action only after the cluster has reached the state that this operation describes.
     object: Optional[Reference]  #: The target of the operation. Not set for apply, where the manifests identify the objects.
-    replicas: Optional[int]  #: For scale, the desired number of replicas. For wait, the number of pods to wait for. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet.
+    replicas: Optional[int]  #: For scale, the desired number of replicas. For wait, the number of pods to wait for; with noneMissing, 0 means the current replica count. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet.
     first: Optional[int]  #: For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order.
     fieldManager: Optional[str]  #: For apply and change, the field manager to use. It is set only for the objects of a Helm release.
     wait: Optional[bool]  #: For delete. If false, do not wait until the object is deleted.
@@ -378,7 +378,7 @@ class Preconditions(Record):
     replicas: Optional[list[int]]  #: Stop unless spec.replicas of the object is one of these values.
     readyPods: Optional[list[ReadyPods]]  #: Wait for the condition noneMissing of each StatefulSet.
     removedPod: Optional[RemovedPod]  #: Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist.
-    drainedPod: Optional[DrainedPod]  #: Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again.
+    drainedPod: Optional[DrainedPod]  #: Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
     dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
     unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.
@@ -388,6 +388,7 @@ class ReadyPods(Record):
     statefulSet: str
     replicas: int
     strict: Optional[bool]
+    exact: Optional[bool]  #: Stop if the StatefulSet has more replicas.
 
 
 class RemovedPod(Record):
@@ -398,7 +399,7 @@ class RemovedPod(Record):
 
 
 class DrainedPod(Record):
-    """Stop if the pod is ready, unless it became ready before the Job was created. A restart makes a bookie writable again."""
+    """Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again."""
 
     pod: str
     job: str
