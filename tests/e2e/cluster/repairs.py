@@ -202,7 +202,7 @@ def decommission(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         site.kill_apply(f"Job/{pod}-drain to complete")
         site.status_shows("read-only bookies: 1,", f"ReadOnly: bookie {pod}-")
         for line in (f"Scale StatefulSet/{BOOKIE}", f"Job/{pod}-decommission to complete", f"Job/{BOOKIE}-copies to complete",
-                     f"Delete PersistentVolumeClaim/journal-{pod}"):
+                     f"Job/{pod}-retire to complete", f"Delete PersistentVolumeClaim/journal-{pod}"):
             site.kill_apply(line)
 
     samples = site.scale_down(pod, 4, kills)
