@@ -8,6 +8,7 @@
 
 #include "compare/workload_change.h"
 #include "operations/steps.h"
+#include "plan/creation.h"
 #include "plan/gates.h"
 #include "plan/references.h"
 #include "program/metadata.h"
@@ -72,7 +73,7 @@ class RestartFinder {
     if (restart_annotation(workload, state_) == kRestartRequested) return Restart{};
     if (!restart_annotation(workload, state_).empty()) return Restart{", continuing an interrupted restart"};
     const auto is_named = [&](const std::string& value) { return names_workload(value, workload); };
-    if (before != nullptr && std::ranges::any_of(input_.restart, is_named)) return Restart{};
+    if (std::ranges::any_of(input_.restart, is_named) && (before != nullptr || live_pod_count(workload, state_.live) > 0)) return Restart{};
     return std::nullopt;
   }
 
@@ -207,7 +208,8 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   stage.actions.push_back({concat({"Restart the pods of ", title_of(workload), is_set ? " one at a time, highest ordinal first" : ""}),
                            op::Restart{}, reference_of(workload)});
   if (is_set && replicas_of(workload)) stage.actions.back().preconditions.replicas = {current_replicas(workload, state)};
-  if (is_set) gate_rollout(workload, workload, current_replicas(workload, state), state, stage);
+  if (is_set)
+    gate_rollout(workload, workload, replicas_of(workload) ? std::optional(current_replicas(workload, state)) : std::nullopt, state, stage);
   if (!is_set) stage.gates.push_back(steps::rolled_out(workload));
   state.out.stages.push_back(std::move(stage));
 }

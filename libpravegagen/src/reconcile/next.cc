@@ -5,6 +5,7 @@
 
 #include "commands/plan.h"
 #include "compare/object_shapes.h"
+#include "compare/workload_change.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "plan/owners.h"
@@ -69,10 +70,12 @@ class Stepper {
 
   NextStep step() {
     const std::string_view origin = find_origin(input_.seen.live, input_.rendered);
+    std::vector<std::string> miscounted = miscounted_components();
     reconcile::note_stored_content(input_.seen.live, progress_);
     std::optional<NextStep> out = plan_.tasks().empty() && progress_.find("completes") == nullptr ? std::nullopt : continue_plan();
     if (!out || is_due_for_new_plan(*out)) out = start_plan();
     out->origin = origin;
+    out->miscounted = std::move(miscounted);
     if (out->state == State::read) return std::move(*out);
     if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
     progress_.set("execution", out->state == State::done ? Value() : plan_.saved());
@@ -83,6 +86,17 @@ class Stepper {
   }
 
  private:
+  [[nodiscard]] std::vector<std::string> miscounted_components() const {
+    const ObjectIndex live(input_.seen.live);
+    std::vector<std::string> out;
+    for (const ComparedObject& object : input_.rendered) {
+      if (!is_workload(object) || !replicas_of(object)) continue;
+      const ComparedObject* same = live.find(object);
+      if (same == nullptr || replicas_of(*same) != replicas_of(object)) out.emplace_back(component_text(object.node->component));
+    }
+    return out;
+  }
+
   [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
   [[nodiscard]] bool has_requests() const {
     return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
@@ -99,8 +113,7 @@ class Stepper {
 
   std::optional<NextStep> continue_plan() {
     std::optional<NextStep> out = reconcile::continue_plan(plan_, input_.seen, outcome_);
-    follows_plan_ = outcome_.verdict == execution::Verdict::finished;
-    if (follows_plan_) progress_.set("finished", true);
+    if (outcome_.verdict == execution::Verdict::finished) progress_.set("finished", true);
     progress_.erase("completes");
     if (out && plan_.tasks().empty()) progress_.set("completes", true);  // The writes of this step are the last ones of the plan.
     return out;
@@ -130,7 +143,7 @@ class Stepper {
     PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), input_.run, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
-    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, follows_plan_, progress_);
+    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, progress_);
     if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
     complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
     if (diagnostics_.has_errors()) return {};
@@ -173,7 +186,10 @@ class Stepper {
     std::optional<NextStep> out = continue_plan();
     // Nothing has been written yet, so the next call can plan again. A new plan would run a failed Job again instead of reporting it.
     if (!out || (out->state != State::write && !awaits_job())) plan_.start(Stages());
-    if (!out) return follows_plan_ ? NextStep() : NextStep{.state = State::blocked, .reason = "Conflict", .message = outcome_.detail};
+    if (!out)
+      return outcome_.verdict == execution::Verdict::finished
+                 ? NextStep()
+                 : NextStep{.state = State::blocked, .reason = "Conflict", .message = outcome_.detail};
     return std::move(*out);
   }
 
@@ -183,7 +199,6 @@ class Stepper {
   execution::Execution plan_;
   execution::Outcome outcome_;
   std::string rendered_digest_;
-  bool follows_plan_ = false;  // A plan has finished in this call.
 };
 
 // A status that pravegagen computed does not show that an upstream operator runs the cluster.
