@@ -104,6 +104,7 @@ tier_test(extended all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${to
 tier_test(extended bookie-shells NEEDS servers micromamba LOCKS maven servers-3 COMMAND ${python} tests/differential/servers/bookie_jobs.py ${tool})
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
+tier_test(extended interference NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only interference)
 tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)
 tier_test(extended operator-scenarios NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests} --all)

@@ -98,6 +98,8 @@ is_absent() {
   [ -z "$fields" ] || not_yet "$1 still exists"
 }
 
+was_not_created() { is_absent "$1" || plan_outdated "$1 has been created"; }
+
 is_ready() {
   local state generation observed
   read_fields '{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status},{.metadata.generation},{.status.conditions[?(@.type=="Ready")].observedGeneration}' "$1"

@@ -81,10 +81,13 @@ class World:
 
     def fire(self, event):
         self.pending.remove(event)
+        # A StatefulSet that someone creates also stops the orphaned pods above its count.
+        orphans = {pod.name for pod in self.cluster.all("Pod") if not pod["metadata"].get("ownerReferences")}
         before = self.desired_pods()
         if line := event.action(self, self.random):
             self.event_count += 1
             self.idle_pauses = 0
+            before |= {name for name in orphans if self.cluster.get("StatefulSet", name.rpartition("-")[0])}
             self.stopped_by_others |= before - self.desired_pods()
             self.log(f"EVENT {line}")
         if self.must_kill:

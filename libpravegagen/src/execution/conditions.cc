@@ -106,6 +106,9 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
     }
   }
   if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);
+  if (!required.absent_claim.empty() && !cluster.find({"v1", "PersistentVolumeClaim", namespace_, required.absent_claim}).is_null()) {
+    return {Verdict::outdated, "PersistentVolumeClaim/" + required.absent_claim + " was created after the plan"};
+  }
   if (const std::optional<DrainedPod>& drained = required.drained_pod) {
     const Value job = cluster.find({"batch/v1", "Job", namespace_, drained->job});
     if (has_started_since(cluster.find({"v1", "Pod", namespace_, drained->pod}), job)) {

@@ -81,7 +81,7 @@ class ActionFields {
     nested("removedPod", one.removed_pod);
     nested("drainedPod", one.drained_pod);
     nested("unfinishedUpgrade", one.unfinished_upgrade);
-    field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run);
+    field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

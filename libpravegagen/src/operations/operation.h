@@ -145,6 +145,7 @@ struct Preconditions {
   // The plan is outdated if the StatefulSet includes this pod again. A write to a PVC also waits until the pod is deleted.
   std::optional<RemovedPod> removed_pod = {};
   std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has restarted since this Job was created.
+  std::string absent_claim = {};                   // The plan is outdated if this PVC exists.
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.
   std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.

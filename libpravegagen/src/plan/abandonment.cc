@@ -86,6 +86,9 @@ class Abandonment {
     std::int64_t count = pods;
     if (has_retired || !drained.empty() || !input_.replace.empty() || (pods > 0 && changes_template(wanted)))
       count = std::max(pods, std::min(restorable, with_claims));
+    for (std::int64_t i = count; i < restorable && !input_.replace.empty(); ++i) {
+      if (is_replaced({set, i}, input_)) count = i + 1;
+    }
     // If the last check has failed, the bookie can still have its cookie and the only replica of a ledger. It must run to be drained.
     for (std::int64_t i = restorable; i < std::min(with_claims, desired_replicas(wanted.tree)); ++i) {
       const ComparedObject* job = ServerPod{set, i}.live_job(live_, "retire");

@@ -69,6 +69,13 @@ bool may_be_stuck(const ServerPod& pod, const LiveState& live) {
   return set != nullptr && !(at(set->tree, {"status", "replicas"}) == at(set->tree, {"status", "readyReplicas"}));
 }
 
+// A bookie that cannot be made read-only stops with new ledgers, whose other replicas can be on the next departing bookies.
+std::int64_t needed_bookies(const ServerPod& pod, std::int64_t remaining, const LiveState& live) {
+  if (runs_apache_image(pod.set) || may_be_stuck(pod, live)) return remaining;
+  while (remaining < pod.ordinal && !is_retired({pod.set, remaining}, live)) ++remaining;
+  return remaining;
+}
+
 void drain_and_stop(const ServerPod& pod, std::vector<ReadyPods> remaining, const LiveState& live, std::vector<Action>& actions) {
   delete_live_jobs(pod, {"decommission"}, live, actions);
   // A restart makes a bookie writable again.
@@ -93,7 +100,7 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
   stage.notes.emplace_back(kClosesLedgersNote);
   std::vector<Action>& actions = stage.actions;
   std::vector<ReadyPods> remaining = removal.peers;
-  if (has_pod) remaining.push_back({pod.set.name, removal.to, true});
+  if (has_pod) remaining.push_back({pod.set.name, needed_bookies(pod, removal.to, live), true});
   std::erase_if(remaining, [](const ReadyPods& pods) { return pods.replicas == 0; });
   for (const ReadyPods& pods : remaining) {
     actions.push_back(steps::none_missing(pod.set.namespace_, pods));

@@ -63,7 +63,7 @@ bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& sta
     const ComparedObject& set = *change.after;
     const WorkloadChange what = workload_change(*change.difference, *change.before, set);
     const std::int64_t replicas = what.replicas_before.value_or(1);
-    grow_claims(set, what, state.live, stage);
+    grow_claims(set, what, stage);
     if (what.pods) {
       Value held = set.tree;
       Value& spec = *held.find("spec");

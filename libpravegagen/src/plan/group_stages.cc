@@ -116,7 +116,17 @@ class GroupPlanner {
   void add_left_claims(const ComparedObject& ensemble, std::int64_t members) {
     Stage claims = left_claims(ensemble, members, group_title(Component::zookeeper, *ensemble.node->origin));
     std::vector<Action> votes;
+    const ServerPod lowest{ensemble, desired_replicas(ensemble.tree)};
+    for (std::int64_t i = members - 1; i >= lowest.ordinal; --i) {
+      if (ServerPod{ensemble, i}.live_pod(state_.live) != nullptr) votes.push_back(steps::pod_gone(ensemble, i));
+    }
     store_size(ensemble, state_, votes);
+    // The Job removes members that stopped without leaving. A resumed plan reuses it only if this mark shows that they had stopped.
+    const ComparedObject* last = lowest.live_claim(state_.live, lowest.claims().back());
+    if (last != nullptr && votes.back().is<op::AwaitJob>()) {
+      votes.insert(votes.end() - 2,
+                   steps::annotate("Record that " + lowest.name() + " has stopped", *last, "pravegagen.io/stopped", "true"));
+    }
     claims.actions.insert(claims.actions.begin(), votes.begin(), votes.end());
     state_.out.stages.push_back(std::move(claims));
   }
@@ -238,7 +248,7 @@ class GroupPlanner {
       stage.notes.push_back("To replace the existing PVCs, " + std::string(change::kNewBookies) + ".");
     }
     note_clients(change.clients, stage);
-    grow_claims(after, what, state_.live, stage);
+    grow_claims(after, what, stage);
     if (what.recreate) {
       take_down(after, what, stage);
       // The stage must not expand a PVC or change the configuration for a workload that the API server rejects.
@@ -325,6 +335,10 @@ class GroupPlanner {
       if (is_ensemble && from && guard::protects_ensemble(*from, *replicas)) guard::scale_down(workload, *from, *replicas, actions);
     }
     Action& write = actions.emplace_back(what.recreate ? steps::apply({&manifest}) : change_from(manifest, from));
+    // A member that another program has added counts for the quorum, and a new StatefulSet would stop such a pod.
+    if (what.recreate || (what.pods && workload.node != nullptr && workload.node->component == Component::zookeeper)) {
+      write.preconditions.absent_claim = next_claim(workload, std::max(from, replicas).value_or(0), state_.live);
+    }
     write.is_irreversible =
         !what.new_claims.empty() || names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
     if (what.recreate && !replicas && from) actions.push_back(steps::change(workload, workload.tree));

@@ -30,9 +30,8 @@ std::vector<ServerPod> replaceable_pods(const RolloutInput& input) {
     const ComparedObject* set = before.find(wanted);
     if (set == nullptr || server_container(*set) == nullptr) continue;
     // The plan first starts the requested bookies that another program has stopped.
-    const std::int64_t stopped =
-        is_bookies(*set) ? std::min(LiveState(input.state).pods_with_claims(*set, 0), replicas_of(wanted).value_or(1)) : 0;
-    for (std::int64_t i = 0; i < std::max(stopped, replicas_of(*set).value_or(1)); ++i) out.push_back({*set, i});
+    const std::int64_t wanted_count = is_bookies(*set) && !input.state.empty() ? replicas_of(wanted).value_or(1) : 0;
+    for (std::int64_t i = 0; i < std::max(wanted_count, replicas_of(*set).value_or(1)); ++i) out.push_back({*set, i});
   }
   return out;
 }

@@ -11,6 +11,7 @@
 #include "plan/creation.h"
 #include "plan/gates.h"
 #include "plan/references.h"
+#include "plan/workload_steps.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "schema/value_text.h"
@@ -207,6 +208,8 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   const bool is_set = workload.kind == "StatefulSet";
   stage.actions.push_back({concat({"Restart the pods of ", title_of(workload), is_set ? " one at a time, highest ordinal first" : ""}),
                            op::Restart{}, reference_of(workload)});
+  if (workload.node->component == Component::zookeeper)
+    stage.actions.back().preconditions.absent_claim = next_claim(workload, current_replicas(workload, state), state.live);
   if (is_set && replicas_of(workload)) stage.actions.back().preconditions.replicas = {current_replicas(workload, state)};
   if (is_set)
     gate_rollout(workload, workload, replicas_of(workload) ? std::optional(current_replicas(workload, state)) : std::nullopt, state, stage);

@@ -17,6 +17,7 @@
 #include "plan/bookie_heirs.h"
 #include "plan/bookie_removal.h"
 #include "plan/continuation.h"
+#include "plan/creation.h"
 #include "plan/dependencies.h"
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
@@ -148,6 +149,10 @@ class RolloutPlanner {
         for (const ComparedObject* set : state_.made_of.at(group.origin)) {
           if (is_workload(*set) && state_.live.is_between_revisions(*set)) finish_rollout(*set);
         }
+      }
+      for (const Change& change : group.workloads) {
+        const bool keeps_size = change.before != nullptr && replicas_of(*change.before) == replicas_of(*change.after);
+        if (component == Component::zookeeper && keeps_size && !state_.live.is_stalled(*change.after)) finish_members(*change.after);
       }
       add_group(group, state_);
     }
@@ -283,9 +288,11 @@ class RolloutPlanner {
   // Members of ensembles that leave now, or have left already, and are not wanted back.
   void finish_members(const ComparedObject& set) {
     add_postponed_resize(set, state_);
-    const ComparedObject* before = claim_templates(set).empty() ? nullptr : state_.before.find(set);
-    if (before == nullptr) return;
-    const std::int64_t members = state_.live.pods_with_claims(*before, replicas_of(*before).value_or(1));
+    const ComparedObject* before = state_.before.find(set);
+    if (claim_templates(set).empty() || (before == nullptr && live_pod_count(set, state_.live) == 0)) return;
+    if (!finished_ensembles_.insert(&set).second) return;
+    const std::int64_t members =
+        state_.live.pods_with_claims(before == nullptr ? set : *before, before == nullptr ? 0 : replicas_of(*before).value_or(1));
     if (members > replicas_of(set).value_or(1)) add_left_claims(set, members, state_);
   }
 
@@ -338,6 +345,7 @@ class RolloutPlanner {
   std::set<const ComparedObject*> delayed_;                         // The workloads that follow their clients.
   std::set<std::pair<std::string_view, std::string_view>> wanted_;  // the new resources, by kind and name
   std::vector<ComparedObject> policies_;                            // for the time of the plan
+  std::set<const ComparedObject*> finished_ensembles_;
   std::vector<Group> groups_;
   std::map<std::pair<Component, const Document*>, std::size_t> group_places_;
   bool left_out_ = false;

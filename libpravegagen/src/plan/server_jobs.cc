@@ -152,6 +152,11 @@ bool is_created_before(const ComparedObject& one, const ComparedObject& other) {
   return metadata_text(one.tree, "creationTimestamp") < metadata_text(other.tree, "creationTimestamp");
 }
 
+bool runs_apache_image(const ComparedObject& bookies) {
+  const ImageName image = parse_image(std::string(server_container(bookies)->text_at("image")));
+  return is_apache_bookkeeper(image.repository, image.tag);
+}
+
 ComparedObject await_replication_job(const ComparedObject& set) {
   return script_job(
       set, {}, {"copies", names::kBookieCopiesJob, shell_script(kAwaitReplication, {{"__SETTINGS__\n", std::string(kShellSettings)}})});

@@ -40,6 +40,8 @@ struct ServerPod {
 // Whether the first live object was created before the second one.
 [[nodiscard]] bool is_created_before(const ComparedObject& one, const ComparedObject& other);
 
+[[nodiscard]] bool runs_apache_image(const ComparedObject& bookies);
+
 // Waits until no ledger is under-replicated.
 [[nodiscard]] ComparedObject await_replication_job(const ComparedObject& set);
 // Stores lostBookieRecoveryDelay in ZooKeeper.

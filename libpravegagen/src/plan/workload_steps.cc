@@ -68,6 +68,12 @@ Action change_from(const ComparedObject& workload, std::optional<std::int64_t> f
   return action;
 }
 
+std::string next_claim(const ComparedObject& set, std::int64_t replicas, const LiveState& live) {
+  const std::vector<std::string> templates = claim_templates(set);
+  if (templates.empty() || !live.has_claim(set, templates.front(), 0)) return {};
+  return concat({templates.front(), "-", set.name, "-", std::to_string(live.pods_with_claims(set, replicas))});
+}
+
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {
   if (!what.image_after.empty() && has_way_back) {
     stage.notes.push_back(
@@ -79,11 +85,10 @@ void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {
   if (!what.growth.empty()) stage.notes.emplace_back(kExpansionNote);
 }
 
-void grow_claims(const ComparedObject& workload, const WorkloadChange& what, const LiveState& live, Stage& stage) {
+// A scale-up reuses the PVCs of stopped pods, so those are expanded too if they exist.
+void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage) {
   for (const ClaimGrowth& growth : what.growth) {
     for (std::int64_t i = 0; i < std::max(what.replicas_before, what.replicas_after).value_or(0); ++i) {
-      // A scale-up reuses the PVCs of stopped pods.
-      if (i >= what.replicas_before.value_or(0) && !live.has_claim(workload, growth.claim_template, i)) continue;
       const std::string claim = growth.claim_template + "-" + names::pod(workload.name, static_cast<std::int32_t>(i));
       stage.actions.push_back(steps::grow_claim(workload.namespace_, claim, growth.size));
     }

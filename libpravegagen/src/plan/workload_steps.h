@@ -22,8 +22,11 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 // The update of a StatefulSet requires the planned replica count, because it would otherwise stop the pods that another program has added.
 [[nodiscard]] Action change_from(const ComparedObject& workload, std::optional<std::int64_t> from);
 
+// Returns the PVC that reveals a scale-up by another program, even one that was reverted. It is empty without live PVCs.
+[[nodiscard]] std::string next_claim(const ComparedObject& set, std::int64_t replicas, const LiveState& live);
+
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
-void grow_claims(const ComparedObject& workload, const WorkloadChange& what, const LiveState& live, Stage& stage);
+void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.
 void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // Whether its controller waits for each pod before it replaces the next.

@@ -55,6 +55,7 @@ class ActionText {
     if (!required.dry_run.is_null()) checks.push_back(call("dry_run", {json_without_variables(required.dry_run)}));
     if (!required.replicas.empty()) checks.push_back(call("has_replicas", {name_}));
     for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
+    if (!required.absent_claim.empty()) checks.push_back(call("was_not_created", {"persistentvolumeclaim/" + required.absent_claim}));
     if (const auto& drained = required.drained_pod) checks.push_back(call("is_drained", {"pod/" + drained->pod, "job/" + drained->job}));
     for (const ReadyPods& pods : required.ready_pods) {
       checks.push_back(call("pods_ready", {pods.set, std::to_string(pods.replicas), boolean_word(pods.strict)}) +

@@ -143,7 +143,7 @@ class Stepper {
     PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), input_.run, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
-    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, input_.seen.live, progress_);
+    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, progress_);
     if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
     complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
     if (diagnostics_.has_errors()) return {};

@@ -29,7 +29,7 @@ void note_writes(const std::vector<execution::Write>& writes, Value& progress) {
     const bool is_manifest = write.verb == execution::Write::Verb::apply || write.verb == execution::Write::Verb::update;
     if (is_manifest)
       written.set(reference_of(write.body).title(),
-                  Value::map({{"generation", generation_of(write.live)}, {"replicas", desired_replicas(write.body)}}));
+                  Value::map({{"generation", generation_of(write.live)}, {"manifest", content_digest(write.body)}}));
   }
   progress.set("written", std::move(written));
 }
@@ -44,14 +44,16 @@ void note_stored_content(const std::vector<ComparedObject>& live, Value& progres
     const std::string title = title_of(object);
     if (written.find(title) == nullptr) continue;
     const bool is_only_write = generation_of(object.tree) <= integer_at(written, {title, "generation"}) + 1;
-    stored.set(object_key(object), Value::map({{"digest", is_only_write ? content_digest(object.tree) : ""},
-                                               {"rescaled", desired_replicas(object.tree) != integer_at(written, {title, "replicas"})}}));
+    stored.set(object_key(object),
+               Value::map({{"digest", is_only_write ? content_digest(object.tree) : ""}, {"manifest", at(written, {title, "manifest"})}}));
   }
   progress.set("stored", std::move(stored));
 }
 
-Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live, Value& progress) {
+Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& rendered,
+                           const std::vector<ComparedObject>& live, Value& progress) {
   const ObjectIndex index(live);
+  const ObjectIndex desired(rendered);
   Value::List tolerated;
   // Without a generation, a quick change by another program looks like one by a webhook, so the update is tried several times.
   constexpr std::int64_t kAttempts = 3;
@@ -62,14 +64,16 @@ Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std
     const Value digest = difference_digest(difference);
     const ComparedObject* object = index.find(difference.object);
     const Value stored = object == nullptr ? Value() : at(progress, {"stored", object_key(*object)});
-    const bool is_stored = object != nullptr && stored.text_at("digest") == content_digest(object->tree);
+    // A plan can write an intermediate manifest, which is meant to differ.
+    const bool is_stored = object != nullptr && stored.text_at("manifest") == content_digest(desired.find(difference.object)->tree) &&
+                           stored.text_at("digest") == content_digest(object->tree);
     const std::int64_t failed = is_stored ? integer_at(progress, {"attempts", digest.string()}) : 0;
     const bool is_from_admission = failed >= (is_workload(difference.object) ? 1 : kAttempts);
     const bool scales = changes_field(difference, "spec.replicas");
     const bool is_tolerated = !scales && (is_from_admission || std::ranges::count(items(at(progress, "tolerated")), digest) > 0);
     if (is_tolerated) tolerated.push_back(digest);
     attempts.set(digest.string(), std::min(failed, kAttempts) + 1);
-    if (scales ? is_from_admission && at(stored, "rescaled") == Value(true) : is_tolerated && out.description.empty()) {
+    if (scales ? is_from_admission : is_tolerated && out.description.empty()) {
       out = {concat({title_of(difference.object), " differs in ", scales ? "spec.replicas" : difference.fields.front().path,
                      ", because an admission webhook or another program changes it in every update"}),
              scales};

@@ -20,7 +20,7 @@ struct Tolerated {
 };
 
 // Removes the tolerated differences, and stores their digests in progress.tolerated.
-[[nodiscard]] Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& live,
-                                         Value& progress);
+[[nodiscard]] Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& rendered,
+                                         const std::vector<ComparedObject>& live, Value& progress);
 
 }  // namespace pvg::reconcile
