@@ -10,6 +10,7 @@ from .planning import BK, PLANS, ZK, Cluster, checked, edited
 
 DENIED = "ValidatingAdmissionPolicy 'pravegagen-guard'"
 PERMIT = "pravegagen.io/permit-replicas"
+PERMIT_FROM = "pravegagen.io/permit-from-replicas"
 BOOKIES = "removes bookies without decommissioning them, which can lose data. Set `replicas` in the custom resource and run `pravegagen apply"
 QUORUM = "leaves ZooKeeper without a quorum"
 STOP = "To stop all pods deliberately"
@@ -104,6 +105,10 @@ def with_permits(cluster):
     failures += cluster.expect(BOOKIES, "apply", "-f", cluster.manifests({(BK, "spec/replicas"): 4}))
     failures += cluster.patch(BOOKIES, "bk-bookie", 3, **used) + cluster.patch(None, "bk-bookie", 4, **used)
     failures += cluster.scale(None, "bk-bookie", 5) + cluster.patch(BOOKIES, "bk-bookie", 4, **used)
+    # A permit that names the previous count does not apply after someone has added bookies.
+    failures += cluster.expect(None, "annotate", "sts/bk-bookie", f"{PERMIT}=5", f"{PERMIT_FROM}=6") + cluster.scale(None, "bk-bookie", 7)
+    failures += cluster.patch(BOOKIES, "bk-bookie", 5, **used) + cluster.expect(None, "annotate", "--overwrite", "sts/bk-bookie", f"{PERMIT_FROM}=7")
+    failures += cluster.patch(None, "bk-bookie", 5, annotations={PERMIT: None, PERMIT_FROM: None})
     for name, replicas in (("bk-bookie", 5), ("zk", 3)):
         failures += cluster.expect(None, "annotate", f"sts/{name}", f"{PERMIT}=0") + cluster.patch(None, name, 0, **used)
         failures += cluster.scale(None, name, replicas) + cluster.scale(STOP, name, 0)

@@ -70,7 +70,7 @@ class Scenario:
         base = load_all((PLANS / "base.yaml").read_text().replace(", namespace: plans", ""))
         self.resources, self.flags = base[:2 if bookies else 1], flags
         self.edit({(BK, "spec/replicas"): bookies, (BK, "spec/zookeeperUri"): "zk-client:2181"} if bookies else {})
-        self.run(f"pravegagen render -n {self.namespace} {flags} input.yaml | kubectl apply --server-side -f -")
+        self.run(f"pravegagen render {flags} input.yaml | kubectl apply --server-side -f -")
         self.run(f"pravegagen status --wait={PATIENCE}s zk")
         self.await_ready("bk-bookie", bookies)
 

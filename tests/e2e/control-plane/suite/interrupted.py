@@ -20,7 +20,7 @@ shift 2
 code=$?
 echo "$code $*" >>"$folder/commands"
 case " $* " in
-*" --dry-run=server "*) ;;
+*" --dry-run=server "* | *" --local "*) ;;
 *" apply "* | *" scale "* | *" delete "* | *" patch "* | *" replace "* | *" label "* | *" exec "*)
   left=$(($(<"$folder/left") - 1))
   echo "$left" >"$folder/left"
@@ -70,7 +70,7 @@ class Killed(Cluster):
         seen, found = False, []
         for line in (self.folder / "commands").read_text().splitlines():
             seen = seen or bool(re.match(r"0 .*wait --for=condition=complete job/bk-bookie-copies", line))
-            if re.match(r"\d+ .*delete persistentvolumeclaim/.*-bk-bookie-", line) and not seen:
+            if re.match(r"\d+ .*delete .*persistentvolumeclaims?/.*-bk-bookie-", line) and not seen:
                 found.append(f"without copies: {line}")
         return found
 
