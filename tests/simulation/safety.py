@@ -77,8 +77,10 @@ def check_write(world, seen, actual, old, new):
     if old is None:
         if new["kind"] != "StatefulSet" or not (orphans := world.cluster.pods_of(new)):
             return
-        # A new StatefulSet adopts these pods, and removes those that exceed its replica count.
-        old = Stored(new, spec={**new["spec"], "replicas": ordinal(orphans[-1].name) + 1})
+        # A new StatefulSet adopts these pods, and removes those that exceed its replica count. The previous StatefulSet was already
+        # removing those that exceeded its own count.
+        count = ordinal(orphans[-1].name) + 1
+        old = Stored(new, spec={**new["spec"], "replicas": min(count, world.deleted_counts.get(new["metadata"]["name"], count))})
     if old.uid in world.foreign:
         raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
     for invariant, harm in ((1, deletion_of_used_claim), (2, disruption)):

@@ -58,6 +58,7 @@ class World:
         self.installed = dict(cluster.objects)
         self.trace, self.writes, self.last_written = [], [], ""
         self.foreign, self.stopped_by_others = set(), set()
+        self.deleted_counts = {}  # The replica count of each StatefulSet when the executor deleted it.
         self.has_webhook = self.must_kill = False
         self.event_count = self.steps = self.idle_pauses = 0
         self.memory = {}  # The progress that the executor loses when it is killed.
@@ -167,6 +168,8 @@ class World:
         self.writes.append(describe(request, old, new))
         self.log(self.writes[-1])
         safety.check_write(self, self.seen, actual, old, new)
+        if request["verb"] == "delete" and key[0] == "StatefulSet":
+            self.deleted_counts[key[1]] = old["spec"]["replicas"]
         # The executor knows the result of its own write.
         self.seen.pop(key, None)
         self.seen.update({key: self.cluster.objects[key]} if key in self.cluster.objects else {})
