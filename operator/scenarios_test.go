@@ -112,6 +112,7 @@ func TestMissingImage(t *testing.T) {
 			m.Errorf("the condition does not name the pod: %s", message)
 		}
 		m.until("the metric", func() error {
+			m.skew.Add(int64(11 * time.Minute)) // A killed operator measures the timeout again.
 			m.onePass()
 			// Deleting a series reports whether it existed. The next pass creates it again.
 			return expect(groupCount.DeleteLabelValues(m.namespace, "blocked"), "the stalled group does not count as blocked")

@@ -42,10 +42,13 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
   if (adds_claims) stage.gates.push_back(steps::replace_pods(held, count, steps::PodOrder::first_first));
   add_gate(held, true, count, stage);
   for (const ReadyPods& peer : awaited_peers(workload, state)) require_ready(workload, peer, stage);
+  const bool is_bookie = workload.node->component == Component::bookie;
+  const std::int64_t with_claims = state.live.pods_with_claims(set, count);
+  if (is_bookie && count <= wanted && with_claims > wanted) state.removals.push_back({workload, with_claims, wanted, wanted, std::nullopt});
   if (held.tree == workload.tree) return;
-  if (count > wanted && workload.node->component == Component::bookie) {
+  if (count > wanted && is_bookie) {
     stage.gates.push_back(change_from(set, count));
-    state.removals.push_back({workload, state.live.pods_with_claims(set, count), wanted, count, change_from(workload, wanted)});
+    state.removals.push_back({workload, with_claims, wanted, count, change_from(workload, wanted)});
     return;
   }
   if (count > wanted) stage.gates.push_back(steps::scale(set, wanted));

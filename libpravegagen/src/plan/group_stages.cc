@@ -251,6 +251,7 @@ class GroupPlanner {
     grow_claims(after, what, stage);
     if (what.recreate) {
       take_down(after, what, stage);
+      stage.actions.back().preconditions.absent_claim = next_claim(after, what.replicas_before.value_or(0), state_.live);
       // The stage must not expand a PVC or change the configuration for a workload that the API server rejects.
       const auto is_write = [](const Action& one) { return one.manifests() != nullptr || one.is<op::Patch>() || one.is<op::Label>(); };
       const auto first = std::ranges::find_if(stage.actions, is_write);
