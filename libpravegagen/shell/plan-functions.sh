@@ -164,7 +164,7 @@ job_complete() {
     kube logs "$1" --tail=20 >&2
     abort "$1 failed or timed out."
   fi
-  ((${ready:-active} > 0)) || not_yet 'The Job has no running pod' || return
+  ((${ready:-${active:-0}} > 0)) || not_yet 'The Job has no running pod' || return
   since=$SECONDS
   not_yet 'The Job has not finished'
 }

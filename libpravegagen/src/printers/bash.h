@@ -24,6 +24,7 @@ class Printer {
   [[nodiscard]] std::string command(const Expected& expected);
   // Returns the definitions that the commands printed so far need.
   [[nodiscard]] std::string functions() const;
+  [[nodiscard]] const std::string& called() const { return called_; }
 
  private:
   std::string called_;

@@ -1,5 +1,6 @@
 #include "printers/stage_text.h"
 
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -20,14 +21,18 @@ void append_actions(std::string& out, std::string_view head, const std::vector<A
   }
 }
 
+using FunctionCache = std::map<std::string, std::string>;  // The definitions for each result of Printer::called().
+
 // Each command includes the functions that it calls, so that a program can run it alone.
-Value value_of(const std::vector<Action>& actions, const Stages& stages) {
+Value value_of(const std::vector<Action>& actions, const Stages& stages, FunctionCache& cache) {
   Value::List out;
   for (const Action& action : actions) {
     bash::Printer printer;
     const std::string command = printer.command(action);
+    std::string& functions = cache[printer.called()];
+    if (functions.empty()) functions = printer.functions();
     Value one = action_value(action);
-    one.set("command", concat({"{\n", stages.accepts_missing_pods ? "MISSING_PODS=accepted\n" : "", printer.functions(), command, "\n}"}));
+    one.set("command", concat({"{\n", stages.accepts_missing_pods ? "MISSING_PODS=accepted\n" : "", functions, command, "\n}"}));
     out.push_back(std::move(one));
   }
   return out;
@@ -77,6 +82,7 @@ Value stages_value(const Stages& stages) {
                                    {"hint", blocker.hint}}));
   }
   Value::List list;
+  FunctionCache cache;
   for (std::size_t i = 0; i < stages.stages.size(); ++i) {
     const Stage& stage = stages.stages[i];
     list.push_back(Value::map({{"number", static_cast<std::int64_t>(i + 1)},
@@ -84,9 +90,9 @@ Value stages_value(const Stages& stages) {
                                {"component", stage.component},
                                {"risk", risk_text(stage.risk)},
                                {"notes", value_of(stage.notes)},
-                               {"actions", value_of(stage.actions, stages)},
-                               {"gates", value_of(stage.gates, stages)},
-                               {"rollback", value_of(stage.rollback, stages)}}));
+                               {"actions", value_of(stage.actions, stages, cache)},
+                               {"gates", value_of(stage.gates, stages, cache)},
+                               {"rollback", value_of(stage.rollback, stages, cache)}}));
   }
   return Value::map({{"blockers", Value(std::move(blockers))}, {"stages", Value(std::move(list))}, {"notes", value_of(stages.notes)}});
 }
