@@ -109,7 +109,11 @@ class GroupPlanner {
     has_repair_ = add_bookie_repair(group, state_, first);
     if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
     for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
-    if (resized_) state_.out.stages.back().gates.push_back(*resized_);
+    if (resized_) {
+      // The record must outlast the wait, in case the ensemble fails meanwhile. Programs expect the stage to end with that wait.
+      std::vector<Action>& gates = state_.out.stages.back().gates;
+      gates.insert(gates.end(), {*resized_, gates.back()});
+    }
     if (expands) forbid_expansion(group);
   }
 
