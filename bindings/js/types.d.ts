@@ -460,6 +460,8 @@ export interface Preconditions {
   removedPod?: RemovedPod;
   /** Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again. */
   drainedPod?: DrainedPod;
+  /** Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up. */
+  absentClaim?: string;
   /** Stop if the pod with this name is ready. */
   unreadyPod?: string;
   /** Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it. */

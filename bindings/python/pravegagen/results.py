@@ -379,6 +379,7 @@ class Preconditions(Record):
     readyPods: Optional[list[ReadyPods]]  #: Wait for the condition noneMissing of each StatefulSet.
     removedPod: Optional[RemovedPod]  #: Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist.
     drainedPod: Optional[DrainedPod]  #: Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again.
+    absentClaim: Optional[str]  #: Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
     dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
     unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.
