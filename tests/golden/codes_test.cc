@@ -20,6 +20,8 @@ TEST(Codes, EachIsInACase) {
     if (facts.code == Code::too_large) continue;
     // Nothing that is rendered has them; tests/cli has them.
     if (facts.code == Code::unknown_question || facts.code == Code::image_without_fixes || facts.code == Code::last_replica) continue;
+    // These require a live cluster, so tests/simulation has them.
+    if (facts.code == Code::foreign_object || facts.code == Code::still_used || facts.code == Code::retained_volumes) continue;
     EXPECT_NE(all.find("[" + code_text(facts.code) + "]"), std::string::npos)
         << code_text(facts.code) << " (" << facts.name << ") is in no case of golden/";
   }

@@ -41,6 +41,8 @@ inline constexpr std::string_view kRestartStarted = "started";                //
 // A ZooKeeper StatefulSet has this annotation while the size in ZooKeeper can differ from its replica count. An update keeps it.
 inline constexpr std::string_view kResizingAnnotation = "pravegagen.io/resizing";
 
+// This annotation of a PVC records the version, the replica count and the immutable settings of the servers that use it.
+inline constexpr std::string_view kRecordAnnotation = "pravegagen.io/record";
 // This value of the option `accept` lets a rollout start while pods are down.
 inline constexpr std::string_view kAcceptMissingPods = "missing-pods";
 
