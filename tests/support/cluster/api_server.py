@@ -3,6 +3,7 @@
 import base64
 import datetime
 
+from . import managed_fields
 from .objects import PVC, Stored, at, is_deleting, merged, storage_bytes
 
 # The clock starts shortly before a leap day, which tests the library's date arithmetic.
@@ -135,18 +136,31 @@ class ApiServer:
         obj = {**obj, "metadata": metadata}
         return obj if dry_run else self.commit(obj)
 
-    def patch(self, kind, name, patch, dry_run=False):
-        return self.store(merged(self.require(kind, name), patch), dry_run)
+    def track_fields(self, kind, name):
+        """Adds managedFields to an object. The other objects have none, because they would double the cost of every request."""
+        live = self.require(kind, name)
+        if "managedFields" not in live["metadata"]:
+            owners = {(manager, "Apply"): managed_fields.values_of(manifest) for manager, manifest in self.applied.get(live.uid, {}).items()}
+            self.commit(managed_fields.with_owners(live, owners or {("kube-controller-manager", "Update"): managed_fields.values_of(live)}))
 
-    def replace(self, manifest, dry_run=False):
+    def update(self, live, obj, dry_run, manager):
+        return self.store(managed_fields.after_update(live, obj, manager) if "managedFields" in live["metadata"] else obj, dry_run)
+
+    def patch(self, kind, name, patch, dry_run=False, manager="kubectl-patch"):
+        live = self.require(kind, name)
+        return self.update(live, merged(live, patch), dry_run, manager)
+
+    def replace(self, manifest, dry_run=False, manager="kubectl-replace"):
         live = self.require(manifest["kind"], manifest["metadata"]["name"])
-        return self.store(merged({}, {**manifest, "status": live.get("status")}), dry_run)
+        return self.update(live, merged({}, {**manifest, "status": live.get("status")}), dry_run, manager)
 
     def apply(self, manifest, manager="kubectl", dry_run=False):
-        """Performs a forced server-side apply, in which all lists are atomic."""
+        """Performs a forced server-side apply. In an object without managedFields, all lists are atomic."""
         live = self.get(manifest["kind"], manifest["metadata"]["name"])
         check_preconditions(live, manifest["metadata"])
         manifest = merged(manifest, {"status": None, "metadata": {"uid": None, "resourceVersion": None}})
+        if at(live, "metadata", "managedFields"):
+            return self.store(managed_fields.after_apply(live, manifest, manager), dry_run)
         previous = self.applied.get(live.uid, {}) if live else {}
         owners = {**previous, manager: Stored(manifest)}
         obj = self.store(merged(without_released_fields(live or {}, previous.get(manager, {}), owners.values()), manifest), dry_run)

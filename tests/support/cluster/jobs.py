@@ -80,7 +80,7 @@ def check_replacement(cluster, script, _tick):
 
 EFFECTS = {"size": store_size, "drain": drain, "decommission": decommission, "retire": decommission, "recover": decommission, "restore": restore,
            "copies": await_replication, "check": check_replacement}
-JOBS_WITHOUT_EFFECT = ("stream-check", "storage-check", "recovery-delay", "removal")
+JOBS_WITHOUT_EFFECT = ("stream-check", "storage-check", "recovery-delay", "removal", "users")
 
 
 def finish_job(cluster, job, error=None):

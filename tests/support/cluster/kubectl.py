@@ -26,6 +26,10 @@ class KubectlError(Exception):
     pass
 
 
+def error_line(error):
+    return f"Error from server ({REASONS[error.code]}): {error}\n"
+
+
 def kind_of(name):
     kind = TYPES.get(name.partition(".")[0].lower())
     if not kind:
@@ -85,9 +89,10 @@ class Kubectl:
         if not hasattr(call, f"run_{command.verb}"):
             raise NotImplementedError(f"kubectl {command.line}")
         try:
-            return 0, getattr(call, f"run_{command.verb}")() or "", ""
+            output = getattr(call, f"run_{command.verb}")() or ""
+            return int(bool(call.errors)), output, "".join(map(error_line, call.errors))
         except ApiError as error:
-            return 1, "", f"Error from server ({REASONS[error.code]}): {error}\n"
+            return 1, "", error_line(error)
         except KubectlError as error:
             return 1, "", f"{error}\n"
 
@@ -97,6 +102,7 @@ class Call:
         self.command, self.flags, self.arguments = command, command.flags, list(command.arguments)
         self.kubectl, self.context, self.cluster = kubectl, context, kubectl.contexts[context]
         self.namespace = self.flags.get("namespace") or kubectl.namespace
+        self.errors = []  # The failures after which the command continued with its next object.
 
     def targets(self):
         """Returns (kind, name) pairs. A list request has no name."""
@@ -111,7 +117,7 @@ class Call:
         found = [obj for obj in answer.get("items", [answer]) if "metadata" in obj and obj["metadata"].get("namespace") in (None, self.namespace)]
         for term in filter(None, self.flags.get("field-selector", "").split(",")):
             path, value = term.split("=")
-            found = [obj for obj in found if at(obj, *path.split(".")) == value]
+            found = [obj for obj in found if (at(obj, *path.rstrip("!").split(".")) == value) != path.endswith("!")]
         if name and not found and not may_be_missing:
             raise ApiError(404, f'{kind.lower()}s "{name}" not found')
         return found
@@ -119,11 +125,14 @@ class Call:
     def send(self, verb, kind, name, preconditions=None, **fields):
         if at(self.cluster.get(kind, name), "metadata", "namespace") not in (None, self.namespace):
             raise NotImplementedError(f"a write to {kind}/{name} in a second namespace, {self.namespace}")
+        manager = "kubectl" if self.command.verb in ("apply", "scale") else f"kubectl-{self.command.verb}"
         return self.cluster.write({"verb": verb, "object": {"kind": kind, "name": name, **(preconditions or {})}, "dryRun": "dry-run" in self.flags,
-                                   "fieldManager": self.flags.get("field-manager", "kubectl"), **fields})
+                                   "fieldManager": self.flags.get("field-manager", manager), **fields})
 
     def show(self, objects, as_list=False):
         output = self.flags.get("output", "name")
+        if output == "json" and self.flags.get("show-managed-fields") != "true":
+            objects = [merged(obj, {"metadata": {"managedFields": None}}) if at(obj, "metadata", "managedFields") else obj for obj in objects]
         root = {"apiVersion": "v1", "kind": "List", "items": objects} if as_list or len(objects) != 1 else objects[0]
         if output == "name":
             return "".join(f"{obj['kind'].lower()}/{obj['metadata']['name']}\n" for obj in objects)
@@ -171,10 +180,13 @@ class Call:
             if obj["metadata"].get("namespace", self.namespace) != self.namespace:
                 raise KubectlError(f'error: the namespace from the provided object does not match the namespace "{self.namespace}"')
             body = merged(obj, {"metadata": {"namespace": self.namespace}})
-            results.append(self.send(self.command.verb, obj["kind"], obj["metadata"]["name"], body=body))
-        if not results:
+            try:
+                results.append(self.send(self.command.verb, obj["kind"], obj["metadata"]["name"], body=body))
+            except ApiError as error:
+                self.errors.append(error)
+        if not results and not self.errors:
             raise KubectlError("error: no objects passed to apply")
-        return self.show(results)
+        return self.show(results) if results and self.command.verb == "apply" else "".join(self.show([obj]) for obj in results)
 
     run_replace = run_apply
 

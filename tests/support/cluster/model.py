@@ -4,7 +4,7 @@ from .api_server import ApiError, ApiServer, check_preconditions
 from .bookkeeper import BookKeeper
 from .garbage import collect_garbage
 from .jobs import run_job, store_size
-from .objects import at, has_condition, json_patched, ordinal, selects
+from .objects import at, has_condition, json_patched, ordinal, parse_selector, selects
 from .pods import start_pods, waiting_status
 from .workloads import run_workload, update_status
 from .zookeeper import Ensemble
@@ -101,7 +101,7 @@ class Cluster(ApiServer):
             return error.status()
         items = self.all(kind)
         if request.get("labelSelector"):
-            selector = {"matchLabels": dict(term.split("=") for term in request["labelSelector"].split(","))}
+            selector = parse_selector(request["labelSelector"])
             items = [obj for obj in items if selects(selector, obj["metadata"].get("labels"))]
         return {"apiVersion": request["apiVersion"], "kind": kind + "List", "items": items}
 
@@ -109,18 +109,19 @@ class Cluster(ApiServer):
         """Performs a write of the action `next`. For kubectl, it also supports dryRun, JSON Patches and the verb `replace`."""
         verb, body, dry_run = request["verb"], request.get("body"), request.get("dryRun", False)
         kind, name = request["object"]["kind"], request["object"]["name"]
+        manager = request.get("fieldManager") or "pravegagen"
         if verb == "apply":
             return self.apply(body, request["fieldManager"], dry_run)
         if verb == "replace":
-            return self.replace(body, dry_run)
+            return self.replace(body, dry_run, manager)
         live = self.require(kind, name)
         if verb == "patch" and isinstance(body, list):
             try:
-                return self.store(json_patched(live, body), dry_run)
+                return self.update(live, json_patched(live, body), dry_run, manager)
             except LookupError as error:
                 raise ApiError(422, f"the request is invalid: {error}") from error
         if verb == "patch":
-            return self.patch(kind, name, body, dry_run)
+            return self.patch(kind, name, body, dry_run, manager)
         if verb == "delete":
             check_preconditions(live, request["object"])
             self.delete(kind, name, request["propagationPolicy"], request.get("gracePeriodSeconds") == 0)

@@ -124,6 +124,21 @@ def storage_bytes(claim):
     return float(number) * (1024 if binary else 1000) ** " KMGT".index(unit.upper() or " ")
 
 
+@functools.cache
+def parse_selector(text):
+    """Converts the string form of a label selector to a LabelSelector."""
+    terms = []
+    for term in re.split(r",(?![^(]*\))", text):
+        if match := re.fullmatch(r" *(!?)([\w./-]+) *", term):
+            terms.append({"key": match[2], "operator": "DoesNotExist" if match[1] else "Exists"})
+        elif match := re.fullmatch(r" *([\w./-]+) *(==?|!=) *([\w.-]*) *", term) or re.fullmatch(r" *([\w./-]+) +(in|notin) *\((.*)\) *", term):
+            terms.append({"key": match[1], "operator": "NotIn" if match[2] in ("!=", "notin") else "In",
+                          "values": [value.strip() for value in match[3].split(",")]})
+        else:
+            raise NotImplementedError(f"label selector {text}")
+    return {"matchExpressions": terms}
+
+
 def selects(selector, labels):
     labels = labels or {}
     for term in selector.get("matchExpressions", ()):
