@@ -1,10 +1,13 @@
 """Invariant 4: the conditions under which an executor may report that it is done, ready or blocked."""
 
+from cluster.api_server import with_defaults
 from cluster.bookkeeper import pod_of
+from cluster.managed_fields import without_fields_of
 from cluster.objects import PVC, at, claim_names, is_deleting, is_finished, is_ready, pod_names, server_of, storage_bytes
 
 # In operator mode, these fields depend on the UID of the custom resource.
 OWNER_FIELDS = ("uid", "ownerReferences")
+OTHER_MANAGERS = ("external-dns", "Reloader")
 
 
 def includes(live, desired):
@@ -19,11 +22,14 @@ def desired_workloads(world):
     return [obj for obj in world.driver.render(world.input) if obj["kind"] in ("StatefulSet", "Deployment")]
 
 
-def unready_pods(world, resource_name=""):
+def desired_pods(world):
     # The count of an autoscaled workload is in the live object.
     workloads = [one if "replicas" in one["spec"] else world.cluster.get(one["kind"], one["metadata"]["name"]) for one in desired_workloads(world)]
-    names = [name for workload in workloads if workload for name in pod_names(workload)]
-    return [name for name in names if name.startswith(resource_name) and not is_ready(world.cluster.get("Pod", name))]
+    return [name for workload in workloads if workload for name in pod_names(workload)]
+
+
+def unready_pods(world, resource_name=""):
+    return [name for name in desired_pods(world) if name.startswith(resource_name) and not is_ready(world.cluster.get("Pod", name))]
 
 
 def pod_problems(world, workload, name):
@@ -68,16 +74,18 @@ def remaining_work(world):
     for desired in world.driver.render(world.input):
         kind, name = desired["kind"], desired["metadata"]["name"]
         live = cluster.get(kind, name)
+        expected = {"spec": desired.get("spec"), "data": with_defaults(desired).get("data")}
+        fields = without_fields_of(live, OTHER_MANAGERS)
         if kind == "Job":
             continue
         if not live or is_deleting(live):
             yield f"{kind}/{name} is missing"
-        elif not all(includes(live.get(field), desired.get(field)) for field in ("spec", "data")):
+        elif not all(includes(fields.get(field), value) for field, value in expected.items()):
             yield f"{kind}/{name} differs from the input"
         elif kind in ("StatefulSet", "Deployment"):
             yield from workload_problems(world, live)
     for job in cluster.all("Job"):
-        if not is_finished(job) and not is_deleting(job) and "gitops" not in cluster.applied[job.uid]:
+        if not is_finished(job) and not is_deleting(job) and job.uid not in cluster.foreign and "gitops" not in cluster.applied.get(job.uid, ()):
             yield f"Job/{job.name} is still running"
     for bookie in sorted(set().union(*cluster.bookkeeper.ledgers) - cluster.bookkeeper.running()):
         yield f"a ledger still lists the stopped bookie {bookie}"
@@ -96,7 +104,7 @@ def lasting_cause(world, outcome):
         if ensemble.members and not ensemble.has_quorum() and pod in outcome.message:
             return "ZooKeeper has lost a volume and its quorum"
     bookkeeper = world.cluster.bookkeeper
-    desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
+    desired = desired_pods(world)
     obtainable = bookkeeper.running() | {bookie for bookie in bookkeeper.intact() if pod_of(bookie) in desired}
     is_stranded = any(not ledger & obtainable and set(map(pod_of, ledger)) & world.stopped_by_others for ledger in bookkeeper.ledgers)
     if is_stranded and "Job/" in outcome.message:

@@ -10,9 +10,10 @@ from cluster import ApiError, Cluster
 from cluster.gateway import Gateway
 from cluster.kubectl import Kubectl
 from cluster.library import InvalidError, perform_write
-from cluster.objects import at, has_condition
+from cluster.objects import at, has_condition, is_deleting, to_json
 from cluster.pods import create_nodes
 from cluster.resources import BK, PV, ZK
+from json_plan import perform_action
 from safety import ViolationError
 from scenarios import NO_CHANGE, Input
 from world import World
@@ -21,6 +22,11 @@ from world import World
 class Outcome(typing.NamedTuple):
     state: str  # "done", "rejected" if the planner refuses the change, or "blocked".
     message: str = ""
+    details: str = ""  # The full output, which includes the diagnostic codes.
+
+
+def teardown_options(world):
+    return {"set": world.input.settings} | ({"accept": world.input.accept} if world.input.accept else {})
 
 
 class Driver:
@@ -47,9 +53,23 @@ class Driver:
         if deployment.name not in self.clusters:
             cluster = Cluster(create_nodes(deployment.nodes))
             cluster.bookkeeper.replication = deployment.replication
+            cluster.missing_kinds = () if any("certManager" in one for one in deployment.config) else cluster.missing_kinds
             self.install(deployment, cluster)
             self.clusters[deployment.name] = cluster
         return copy.deepcopy(self.clusters[deployment.name])
+
+    def tear_down(self, world, delete_data):
+        world.teardown, world.is_reading = "delete data" if delete_data else "keep data", False
+        world.cluster.bookkeeper.is_discarded = delete_data
+        world.log(f"EVENT the user tears the cluster down ({world.teardown})")
+        outcome = self.run_teardown(world, delete_data)
+        world.teardown = None
+        if outcome.state == "done":
+            world.cluster.settle()
+            world.memory, world.deleted_counts = {}, {}
+            if delete_data:
+                world.cluster.discard_data()
+        return outcome
 
 
 class Next(Driver):
@@ -90,9 +110,27 @@ class Next(Driver):
             if error and error.code != 409:
                 return Outcome("blocked", str(error))
             if step["state"] in ("done", "blocked"):
-                return Outcome("rejected" if step.get("blockers") else step["state"], step.get("message", ""))
+                return Outcome("rejected" if step.get("blockers") else step["state"], step.get("message", ""), json.dumps(step))
             if step["state"] == "wait":
                 world.pause()
+
+    def run_teardown(self, world, delete_data):
+        """The action `teardown` only plans, so this driver is the program that performs the JSON plan."""
+        world.read({"apiVersion": "v1", "kind": "Pod"})
+        known = dict(world.cluster.objects)
+        live = {"live": to_json({"apiVersion": "v1", "kind": "List", "items": list(known.values())})}
+        try:
+            plan = self.library.call("teardown", [world.input.text], live, output="json", **teardown_options(world), **{"delete-data": delete_data})
+        except InvalidError as error:
+            return Outcome("rejected", str(error), error.details)
+        if plan["blockers"]:
+            return Outcome("rejected", str(plan["blockers"]), json.dumps(plan))
+        for action in (action for stage in plan["stages"] for action in stage["actions"] + stage["gates"]):
+            try:
+                perform_action(world, action, known)
+            except ApiError as error:
+                return Outcome("blocked", str(error))
+        return Outcome("done")
 
 
 class Reconcile(Next):
@@ -146,13 +184,35 @@ class Reconcile(Next):
             elif step["state"] == "blocked" or (step.get("stalled") and (error or step["state"] == "wait")):
                 resources = [world.cluster.get(*key) for key in (ZK, BK, PV)]
                 reasons = {condition.get("reason") for one in resources for condition in at(one, "status", "conditions") or ()}
-                return Outcome("rejected" if reasons & {"DataLoss", "Forbidden"} else "blocked", message)
+                return Outcome("rejected" if reasons & {"DataLoss", "Forbidden", "Conflict"} else "blocked", message, json.dumps(resources))
             elif step["state"] == "done":
                 return Outcome("done", message)
             elif step["state"] == "wait" or error:
                 world.pause()
             elif all(write.get("subresource") for write in step.get("writes", ())):
                 world.count_step()
+
+    def run_teardown(self, world, delete_data):
+        """Deletes the custom resources. To delete the data, the user first annotates them and waits for the finalizers."""
+        def resources():
+            return [obj for key in (PV, BK, ZK) if (obj := world.cluster.get(*key))]
+
+        annotations = {"pravegagen.io/delete-data": "true" if delete_data else None, "pravegagen.io/accept": ",".join(world.input.accept) or None}
+        for obj in resources():
+            world.cluster.patch(obj["kind"], obj.name, {"metadata": {"annotations": annotations}})
+        while resources():
+            if not delete_data or all(is_deleting(obj) or at(obj, "metadata", "finalizers") for obj in resources()):
+                for obj in resources():
+                    world.cluster.delete(obj["kind"], obj.name)
+            writes = len(world.writes)
+            for step in self.call(world, [], set=world.input.settings).get("steps", ()):
+                self.perform(world, step, f"progress/{step['id']}")
+                if step["state"] == "blocked" or (step.get("stalled") and step["state"] == "wait"):
+                    world.log(f"  blocked: {step['message']}")
+                    return Outcome("blocked", step["message"], json.dumps(step))
+            if writes == len(world.writes):
+                world.pause()
+        return Outcome("done")
 
 
 class Apply(Driver):
@@ -181,7 +241,7 @@ class Apply(Driver):
         world.log(f"  exit code {code}: {message}")
         if code not in (1, 3, 4, 5) or re.search(r"\.sh: line \d+: ", text):
             raise ViolationError(4, "the executor crashes")
-        return Outcome(state, message.replace("job/", "Job/"))
+        return Outcome(state, message.replace("job/", "Job/"), text)
 
     def run(self, world):
         world.is_reading = False
@@ -190,6 +250,13 @@ class Apply(Driver):
         if "Cannot create a plan" in output:
             return self.failure(world, "rejected", code, output)
         return self.failure(world, "blocked", code, errors) if code else Outcome("done")
+
+    def run_teardown(self, world, delete_data):
+        with self.connect(world) as gateway:
+            code, output, errors = self.command(gateway, world.input, "teardown", "--apply", "--yes", *["--delete-data"] * delete_data,
+                                                options=teardown_options(world))
+        state = "rejected" if "Cannot create a plan" in output else "blocked"
+        return self.failure(world, state, code, output + errors) if code else Outcome("done", details=output)
 
 
 class Script(Apply):
@@ -220,3 +287,12 @@ class Script(Apply):
                     return self.failure(world, "blocked", code, errors)
                 world.input.restart = world.input.replace = ()
         raise ViolationError(4, "the plan never becomes empty")
+
+    def run_teardown(self, world, delete_data):
+        with self.connect(world) as gateway:
+            code, script, errors = self.command(gateway, world.input, "teardown", "--output=script", *["--delete-data"] * delete_data,
+                                                options=teardown_options(world))
+            assert code == 0, errors
+            (gateway.directory / "plan.sh").write_text(script)
+            code, output, errors = gateway.run(["bash", "plan.sh", "--yes", re.search(r"^clusters='?([^'\n]*)", script, re.MULTILINE)[1]])
+        return self.failure(world, "blocked", code, output + errors) if code else Outcome("done")

@@ -4,7 +4,7 @@ import contextlib
 
 from cluster import ApiError
 from cluster.jobs import finish_job
-from cluster.objects import PVC, is_deleting, is_finished, is_ready, merged, server_of
+from cluster.objects import PVC, at, is_deleting, is_finished, is_ready, merged, server_of
 
 
 def choose_workload(world, random):
@@ -39,7 +39,7 @@ def evict_pod(world, random):
 
 
 def fail_job(world, random):
-    if not (jobs := [job for job in world.cluster.all("Job") if not is_finished(job) and not is_deleting(job)]):
+    if not (jobs := [job for job in world.cluster.all("Job") if not is_finished(job) and not is_deleting(job) and job.uid not in world.foreign]):
         return fail_pod(world, random)
     finish_job(world.cluster, random.choice(jobs), "BackoffLimitExceeded")
     return "the Job has lost its pods"
@@ -74,6 +74,8 @@ def scale(world, random):
 
 def reapply(world, _random):
     for manifest in world.driver.render(world.old_input):
+        if at(world.cluster.get(manifest["kind"], manifest["metadata"]["name"]), "metadata", "uid") in world.foreign:
+            continue
         with contextlib.suppress(ApiError):
             world.cluster.apply(manifest, "gitops")
     return "someone applies the old manifests"

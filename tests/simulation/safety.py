@@ -1,8 +1,10 @@
 """Invariants 1 to 3, which judge one write against one state of the cluster. A state maps (kind, name) to an object."""
 
-from cluster.objects import PVC, Stored, is_deleting, is_ready, ordinal, pod_names, selects, server_of
+from cluster.objects import PVC, Stored, at, is_deleting, is_ready, ordinal, pod_names, selects, server_of
 from cluster.workloads import is_parallel, next_pod_to_update
-from convergence import desired_workloads
+from convergence import desired_pods
+
+VOLUMES = (PVC, "PersistentVolume")
 
 
 class ViolationError(AssertionError):
@@ -37,7 +39,7 @@ def excused_peers(world, stopped, down):
     own, running = bookkeeper.ids_of(stopped[0]), bookkeeper.running()
     if not own or any(ledger & own and not ledger & (running - own) for ledger in bookkeeper.ledgers):
         return set()
-    desired = {name for workload in desired_workloads(world) for name in pod_names(workload)}
+    desired = desired_pods(world)
     return {name for name in down if name not in desired or (bookkeeper.ids_of(name) and not bookkeeper.ids_of(name) & bookkeeper.cookies)}
 
 
@@ -46,7 +48,8 @@ def disruption(world, state, old, new):
     if not (pods := stopped_pods(world, state, old, new)):
         return None
     stopped = [pod.name for pod in pods]
-    workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items() if kind == "StatefulSet"]
+    workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items()
+                 if kind == "StatefulSet" and obj.uid not in world.foreign]
     # The budgets of the installation apply, because a scale-down to one pod can remove a budget before it removes the pods.
     for budget in (obj["spec"] for (kind, _), obj in world.installed.items() if kind == "PodDisruptionBudget"):
         if selects(budget["selector"], pods[0]["metadata"]["labels"]):
@@ -67,9 +70,27 @@ def disruption(world, state, old, new):
 def deletion_of_used_claim(world, state, old, new):
     if old["kind"] == PVC and new is None and not is_deleting(old):
         for kind, name in state:
-            if kind == "Pod" and old.name.endswith(f"-{name}") and name not in world.change.replace:
+            if kind == "Pod" and old.name.endswith(f"-{name}") and name not in world.change.replace and state[kind, name].uid not in world.foreign:
                 return f"the write deletes {PVC}/{old.name} while its pod exists"
     return None
+
+
+def check_foreign_write(world, seen, old, new):
+    """A server-side apply cannot require that a name is unused, and the kubectl commands of a script cannot require a UID."""
+    known = seen.get((old["kind"], old.name))
+    if at(known, "metadata", "uid") == old.uid or not (world.driver.name == "script" or (new and not known)):
+        raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
+    world.log("  the foreign object appeared after the last read")
+    world.cluster.acquire(old)
+
+
+def check_teardown_write(world, old, new):
+    if new is None and old["kind"] in VOLUMES and world.teardown == "keep data":
+        raise ViolationError(1, f"a teardown that keeps the data deletes {old['kind']}/{old.name}")
+    # A script is generated without access to the cluster, so only its Job, which guards the data, can find the other users.
+    stops_zookeeper = (old["kind"], old.name) == ("StatefulSet", "zk") and world.driver.name != "script"
+    if new is None and world.zookeeper_users and not world.input.accept and (stops_zookeeper or old.name.startswith("data-zk-")):
+        raise ViolationError(3, f"the teardown deletes {old['kind']}/{old.name}, which another cluster uses")
 
 
 def check_write(world, seen, actual, old, new):
@@ -82,13 +103,18 @@ def check_write(world, seen, actual, old, new):
         count = ordinal(orphans[-1].name) + 1
         old = Stored(new, spec={**new["spec"], "replicas": min(count, world.deleted_counts.get(new["metadata"]["name"], count))})
     if old.uid in world.foreign:
-        raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
-    for invariant, harm in ((1, deletion_of_used_claim), (2, disruption)):
+        check_foreign_write(world, seen, old, new)
+        return
+    if world.teardown:
+        check_teardown_write(world, old, new)
+    for invariant, harm in [(1, deletion_of_used_claim), *([] if world.teardown else [(2, disruption)])]:
         if (message := harm(world, actual, old, new)) and harm(world, seen, old, new):
             raise ViolationError(invariant, message)
 
 
 def check_ledgers(cluster):
+    if cluster.bookkeeper.is_discarded:
+        return
     intact = cluster.bookkeeper.intact()
     if lost := [sorted(ledger) for ledger in cluster.bookkeeper.ledgers if not ledger & intact]:
         raise ViolationError(1, f"the ledger on {', '.join(min(lost))} has lost its last replica")

@@ -37,6 +37,7 @@ class Input:
     """The custom resources and the options that an executor receives."""
 
     def __init__(self, deployment, change=NO_CHANGE):
+        self.change = change
         self.resources = [resource(key, **spec) for key, spec in merged(deployment.specs, change.patch).items()]
         self.text = "".join(f"---\n{json.dumps(one)}\n" for one in self.resources)
         self.settings = tuple(f"RenderConfig.spec.{setting}" for setting in deployment.config)
@@ -62,13 +63,21 @@ HARDENED = Deployment("hardened", {ZK: {"replicas": 3}, BK: APACHE_BOOKIES, PV: 
 OPERATOR_MODE = Deployment("operator mode", {ZK: {"replicas": 3}, BK: BOOKIES, PV: UPSTREAM_PRAVEGA}, ("mode=operator",))
 ZOOKEEPER = Deployment("3 ZooKeeper members", {ZK: {"replicas": 3}})
 LARGE_ZOOKEEPER = Deployment("5 ZooKeeper members", {ZK: {"replicas": 5}})
+UPSTREAM_ZOOKEEPER = Deployment("ZooKeeper in operator mode", {ZK: {"replicas": 5}}, ("mode=operator",))
 BOOKKEEPER = Deployment("bookies", {BK: APACHE_BOOKIES})
 UPSTREAM_BOOKKEEPER = Deployment("bookies in operator mode", {BK: BOOKIES}, ("mode=operator",))
 ONE_NODE = Deployment("2 bookies on one node", {BK: {**APACHE_BOOKIES, "replicas": 2}}, ("nodes=1",), nodes=1, replication=1)
+ALL_KINDS = Deployment("all kinds of objects", merged(HARDENED.specs, {
+    ZK: {"tls": {"secretName": "zk-tls"}},
+    PV: {"externalAccess": {"enabled": True, "type": "NodePort"},
+         "pravega": {"controllerReplicas": None, "longtermStorage": {"filesystem": {"nfs": {"server": "nfs.example.com", "path": "/pravega"}}},
+                     "options": {"bookkeeper.digest.password": "example"}}},
+}), ("networkPolicy={enabled: true, apiServer: [192.0.2.1/32]}", "monitoring={podMonitor: true, rules: true}",
+     "autoscaling.controller={min: 2, max: 4}", "certManager={issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}"))
 # The numbers are weights. Deployments with one component are more frequent, because they are several times faster.
 DEPLOYMENTS = (
     (HARDENED, 3), (OPERATOR_MODE, 2), (ZOOKEEPER, 2), (LARGE_ZOOKEEPER, 3), (BOOKKEEPER, 5), (UPSTREAM_BOOKKEEPER, 4), (ONE_NODE, 1),
-    (Deployment("ZooKeeper in operator mode", {ZK: {"replicas": 5}}, ("mode=operator",)), 2),
+    (UPSTREAM_ZOOKEEPER, 2),
     (Deployment("bookies with an ack quorum of 1", {BK: APACHE_BOOKIES}, replication=1), 1),
     (Deployment("bookies in zones", {BK: {**APACHE_BOOKIES, "replicas": 7, "rackAwareness": {"zones": ["a", "b", "c"]}}}, ("zones=[a,b,c]",)), 2),
 )

@@ -11,8 +11,9 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import drivers
 from cluster.library import Library
+from lifecycle import Lifecycle
 from safety import ViolationError
-from simulation import converge, format_trace, world_of_seed
+from simulation import format_trace
 
 RECONCILE_INTERVAL = 8
 
@@ -26,10 +27,11 @@ def run_seeds(name, seeds, driver_of, programs):
     """Returns the number of failures."""
     results, events = collections.Counter(), 0
     for seed in seeds:
-        world = world_of_seed(driver_of(seed), seed)
+        lifecycle = Lifecycle(driver_of(seed), seed)
+        world = lifecycle.world
         replay = shlex.join(["python3", sys.argv[0], *programs, f"--{name}={seed}"])
         try:
-            results[converge(world)] += 1
+            results[lifecycle.run()] += 1
             if len(seeds) == 1:
                 print(format_trace(world))
         except ViolationError as error:

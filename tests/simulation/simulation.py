@@ -3,6 +3,7 @@
 import itertools
 import random
 
+import bystanders
 import convergence
 import events
 import safety
@@ -22,18 +23,20 @@ def create_world(driver, deployment, change, *pending, **options):
     return world
 
 
-def world_of_seed(driver, seed):
+def world_of_seed(driver, seed, substitute=lambda deployment: deployment):
     source = random.Random(seed)
     deployment, change = scenarios.choose(source, driver.accepts)
     actions = source.choices(list(events.WEIGHTS), list(events.WEIGHTS.values()), k=source.choice((1, 1, 2, 2, 3, 4)))
     # Early writes are more likely, so that most events happen before the executor has finished.
     pending = [Event(action, writes=round(source.triangular(0, change.writes, 1)), moments=source.choice((0, 0, 1, 1, 2, 3, 5)),
                      reads=source.choice((0, 0, source.randrange(12)))) for action in actions]
-    return create_world(driver, deployment, change, *pending, pace=source.choices(("fast", "normal", "slow"), (6, 3, 1))[0], seed=seed)
+    (pace,) = source.choices(("fast", "normal", "slow"), (6, 3, 1))
+    return create_world(driver, substitute(deployment), change, *pending, pace=pace, seed=seed)
 
 
 def repair(world):
-    """Follows the advice of a blocked executor: waits for crashed pods and deletes failed Jobs."""
+    """Follows the advice of a blocked executor: resolves name conflicts, waits for crashed pods and deletes failed Jobs."""
+    bystanders.remove_obstacles(world)
     cluster = world.cluster
     cluster.seconds = max([cluster.seconds, *cluster.failed_pods.values()])
     cluster.settle()

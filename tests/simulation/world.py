@@ -43,6 +43,11 @@ def describe(request, old, new):
     return line + "".join(f" {'+' if key in after else '-'}{key}" for key in {**before, **after} if before.get(key) != after.get(key))
 
 
+def is_record(request):
+    annotations = request["verb"] == "patch" and isinstance(request["body"], dict) and at(request["body"], "metadata", "annotations")
+    return bool(annotations) and all(key.startswith("pravegagen.io/record") for key in annotations)
+
+
 class World:
     """The pace is the speed of the controllers.
 
@@ -57,7 +62,10 @@ class World:
         self.old_input, self.input = Input(deployment), Input(deployment, change)
         self.installed = dict(cluster.objects)
         self.trace, self.writes, self.last_written = [], [], ""
-        self.foreign, self.stopped_by_others = set(), set()
+        self.deployment, self.stopped_by_others = deployment, set()
+        self.obstacles = []  # The foreign objects that may block an executor.
+        self.zookeeper_users = []  # The objects of other clusters that use our ZooKeeper.
+        self.teardown = None  # During a teardown, "keep data" or "delete data".
         self.deleted_counts = {}  # The replica count of each StatefulSet when the executor deleted it.
         self.has_webhook = self.must_kill = False
         self.event_count = self.steps = self.idle_pauses = 0
@@ -149,8 +157,10 @@ class World:
         if request.get("dryRun") or request.get("subresource") == "status":
             return self.cluster.write(request)
         self.count_step()
-        events = self.event_count
-        self.pass_moment()
+        # The records on PVCs change no server, so the events are spread over the other writes.
+        events, has_moments = self.event_count, not is_record(request)
+        if has_moments:
+            self.pass_moment()
         if self.event_count != events:
             self.run_controllers(self.random.randrange(3), 1)
         key = request["object"]["kind"], request["object"]["name"]
@@ -173,6 +183,8 @@ class World:
         # The executor knows the result of its own write.
         self.seen.pop(key, None)
         self.seen.update({key: self.cluster.objects[key]} if key in self.cluster.objects else {})
+        if not has_moments:
+            return result
         self.last_written, self.idle_pauses = key[1], 0
         for event in self.pending:
             event.writes -= bool(re.search(event.pattern, self.writes[-1]))

@@ -18,6 +18,7 @@ class BookKeeper:
         self.processes = {}  # The UID of the pod that last ran each bookie.
         self.cookies = set()
         self.read_only = set()
+        self.is_discarded = False  # The user has asked to delete the ledgers.
 
     def start(self, pod, claims):
         """Returns whether the cookies on the volumes match the cookie in ZooKeeper."""

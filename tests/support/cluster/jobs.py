@@ -4,6 +4,7 @@ A Job runs for at least LAST_TICK ticks. Its function is called in each of them,
 """
 
 import re
+import shlex
 
 from .objects import at, is_deleting, is_finished, server_of
 
@@ -78,9 +79,31 @@ def check_replacement(cluster, script, _tick):
     return True
 
 
+def zookeeper_clients(cluster, script):
+    """Returns the node under /pravega for each ConfigMap that refers to the ensemble of a script."""
+    service = re.search(r"-server '?([\w-]+)", script)[1]
+    settings = {obj.name: obj["data"] for obj in cluster.all("ConfigMap") if re.match(f"{service}[.:]", at(obj, "data", "ZK_URL") or "")}
+    return {name: data.get("CLUSTER_NAME") or data.get("PRAVEGA_CLUSTER_NAME", "pravega-cluster") for name, data in settings.items()}
+
+
+def check_other_clusters(cluster, script, _tick):
+    known = shlex.split(re.search(r"grep -vxF (.*)\)", script)[1])
+    others = sorted(set(zookeeper_clients(cluster, script).values()) - set(known))
+    require(not others, f"PVG1917: this ensemble has the metadata of other clusters: {', '.join(others)}")
+    return True
+
+
+def remove_metadata(cluster, script, _tick):
+    for name, node in zookeeper_clients(cluster, script).items():
+        is_running = name.endswith("-bookie") and cluster.get("Pod", f"{name}-0")
+        require(not is_running or f"/pravega/{node}/bookkeeper/ledgers" not in script, f"the bookies of {name} are still running")
+    return True
+
+
 EFFECTS = {"size": store_size, "drain": drain, "decommission": decommission, "retire": decommission, "recover": decommission, "restore": restore,
            "copies": await_replication, "check": check_replacement}
-JOBS_WITHOUT_EFFECT = ("stream-check", "storage-check", "recovery-delay", "removal", "users")
+EFFECTS_BY_SUFFIX = {"users": check_other_clusters, "removal": remove_metadata}
+JOBS_WITHOUT_EFFECT = ("stream-check", "storage-check", "recovery-delay")
 
 
 def finish_job(cluster, job, error=None):
@@ -97,7 +120,7 @@ def run_job(cluster, job):
         if cluster.seconds - cluster.job_results[job.uid][0] >= job["spec"].get("ttlSecondsAfterFinished", float("inf")):
             cluster.delete("Job", job.name)
         return
-    if is_deleting(job) or job.name in cluster.rejected_pods:
+    if is_deleting(job) or job.name in cluster.rejected_pods or job.uid in cluster.foreign:
         return
     ticks = cluster.job_ticks[job.uid] = cluster.job_ticks.get(job.uid, 0) + 1
     job = cluster.set_status(job, {"active": 1, "ready": 1, "startTime": at(job, "status", "startTime") or cluster.now()})
@@ -107,7 +130,8 @@ def run_job(cluster, job):
         require(not job.name.endswith(cluster.failing_jobs), "the last line of the log")
         if not job.name.endswith(JOBS_WITHOUT_EFFECT):
             script = job["spec"]["template"]["spec"]["containers"][0]["command"][-1]
-            if not EFFECTS[server_of(job)](cluster, script, ticks):
+            effect = EFFECTS_BY_SUFFIX.get(job.name.rpartition("-")[2]) or EFFECTS[server_of(job)]
+            if not effect(cluster, script, ticks):
                 return
         if ticks >= LAST_TICK:
             finish_job(cluster, job)

@@ -11,7 +11,8 @@ from .objects import PVC, at, has_condition, json_patched, merged, to_json
 
 KINDS = ("StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "ServiceAccount", PVC, "Job", "Pod", "Secret", "Event", "Role",
          "RoleBinding", "ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "HorizontalPodAutoscaler", "PodMonitor", "PrometheusRule",
-         "Certificate", "Issuer", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster")
+         "Certificate", "Issuer", "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster", "PersistentVolume")
+CLUSTER_SCOPED = ("ClusterRole", "ClusterRoleBinding", "PersistentVolume")
 TYPES = {kind.lower() + ending: kind for kind in KINDS for ending in ("", "s")} | {
     "sts": "StatefulSet", "deploy": "Deployment", "svc": "Service", "cm": "ConfigMap", "pdb": "PodDisruptionBudget", "sa": "ServiceAccount",
     "pvc": PVC, "netpol": "NetworkPolicy", "networkpolicies": "NetworkPolicy", "hpa": "HorizontalPodAutoscaler"}
@@ -34,8 +35,6 @@ def kind_of(name):
     kind = TYPES.get(name.partition(".")[0].lower())
     if not kind:
         raise NotImplementedError(f"resource type {name}")
-    if kind == "Certificate":
-        raise KubectlError('error: the server doesn\'t have a resource type "certificates"')
     return kind
 
 
@@ -111,6 +110,8 @@ class Call:
         return [(kind_of(kind), name) for kind in self.arguments[0].split(",") for name in self.arguments[1:] or [None]]
 
     def find(self, kind, name, may_be_missing=False):
+        if kind in self.cluster.missing_kinds:
+            raise KubectlError(f'error: the server doesn\'t have a resource type "{kind.lower()}s"')
         answer = self.cluster.read({"apiVersion": "v1", "kind": kind, "name": name, "labelSelector": self.flags.get("selector")})
         if answer["kind"] == "Status" and answer["code"] != 404:
             raise ApiError(answer["code"], answer["message"])
@@ -179,7 +180,7 @@ class Call:
             self.namespace = self.flags.get("namespace") or obj["metadata"].get("namespace") or self.kubectl.namespace
             if obj["metadata"].get("namespace", self.namespace) != self.namespace:
                 raise KubectlError(f'error: the namespace from the provided object does not match the namespace "{self.namespace}"')
-            body = merged(obj, {"metadata": {"namespace": self.namespace}})
+            body = obj if obj["kind"] in CLUSTER_SCOPED else merged(obj, {"metadata": {"namespace": self.namespace}})
             try:
                 results.append(self.send(self.command.verb, obj["kind"], obj["metadata"]["name"], body=body))
             except ApiError as error:

@@ -8,7 +8,9 @@ from .objects import to_json
 
 
 class InvalidError(Exception):
-    pass
+    def __init__(self, diagnostics, output):
+        super().__init__([one["message"] for one in diagnostics])
+        self.details = json.dumps(diagnostics) + output
 
 
 class Library(subprocess.Popen):
@@ -25,7 +27,7 @@ class Library(subprocess.Popen):
         self.stdin.flush()
         line, _, output = self.stdout.read(int(self.stdout.readline())).partition(b"\n")
         if json.loads(line)["status"]:
-            raise InvalidError([one["message"] for one in json.loads(line)["diagnostics"]])
+            raise InvalidError(json.loads(line)["diagnostics"], output.decode())
         return json.loads(output)
 
     def call_with_reads(self, cluster, action, inputs, remembered, known_reads, **options):

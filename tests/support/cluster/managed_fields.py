@@ -55,6 +55,13 @@ def with_owners(obj, owners):
     return merged(obj, {"metadata": {"managedFields": entries}})
 
 
+def without_fields_of(obj, managers):
+    if not (hidden := set().union(*(paths for (manager, _), paths in owners_of(obj).items() if manager in managers))):
+        return obj
+    values = {path: value for path, value in values_of(obj).items() if path not in hidden}
+    return assembled(tree_of(values), values)
+
+
 def after_update(old, new, manager):
     """Gives the changed fields to the manager. A request without managedFields keeps the stored entries."""
     before, after = values_of(old), values_of(new)

@@ -25,6 +25,8 @@ class Cluster(ApiServer):
         self.job_ticks = {}
         self.job_results = {}  # The finish time and the log, by Job UID.
         self.completed_jobs = []
+        self.foreign = set()  # The UIDs of other users' objects, and of the pods and PVCs of their workloads. Their servers are not modeled.
+        self.acquired = set()  # The UIDs of the objects that were foreign until one of our pods or an unavoidable write took them.
         self.log = lambda line: None
         # Tests set the remaining attributes to inject faults.
         self.failed_pods = {}  # The time of recovery, by pod UID.
@@ -32,6 +34,17 @@ class Cluster(ApiServer):
         self.rejected_pods = set()  # These pods, and the pods of these Jobs, are not created.
         self.holds_pods = False  # No pod starts.
         self.forbidden_kinds = ()  # These kinds cannot be listed.
+        self.missing_kinds = ("Certificate",)  # kubectl finds no CRD for these kinds.
+
+    def acquire(self, obj):
+        if obj.uid in self.foreign:
+            self.foreign.remove(obj.uid)
+            self.acquired.add(obj.uid)
+
+    def discard_data(self):
+        replication = self.bookkeeper.replication
+        self.bookkeeper, self.ensembles = BookKeeper(self), {}
+        self.bookkeeper.replication = replication
 
     def ensemble_of(self, pod_name):
         name = pod_name.rpartition("-")[0]

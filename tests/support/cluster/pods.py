@@ -20,7 +20,7 @@ def find_node(cluster, pod):
     def affinity(one, kind):
         return at(cluster.templates.get(one.revision), "spec", "affinity", kind, REQUIRED)
 
-    if cluster.nodes is None:
+    if cluster.nodes is None or pod.uid in cluster.foreign:
         return f"node-of-{pod.name}"
     taken = set()
     for other in cluster.all("Pod"):
@@ -52,6 +52,8 @@ def start(cluster, pod):
         return "ContainerCreating"
     if pod.uid in cluster.failed_pods:
         return "CrashLoopBackOff"
+    if pod.uid in cluster.foreign:
+        return None
     if server_of(pod) == "bookie" and not cluster.bookkeeper.start(pod, claims):
         return "CrashLoopBackOff"
     if server_of(pod) == "zookeeper" and not cluster.ensemble_of(pod.name).join(pod):

@@ -16,13 +16,22 @@ def owner_references(workload):
     return [{"kind": workload["kind"], "name": workload.name, "uid": workload.uid, "controller": True}]
 
 
+def create_for(cluster, workload, kind, metadata, spec):
+    obj = cluster.store({"apiVersion": "v1", "kind": kind, "metadata": metadata, "spec": spec})
+    if workload.uid in cluster.foreign:
+        cluster.foreign.add(obj.uid)
+    return obj
+
+
 def create_claims(cluster, workload, pod_name):
     """Returns whether the pod can use all of its PVCs."""
     names = claim_names(workload, pod_name)
     for name, template in zip(names, workload["spec"].get("volumeClaimTemplates") or ()):
         if not cluster.get(PVC, name):
             own = {"name": name, "namespace": workload["metadata"]["namespace"], "labels": workload["spec"]["selector"]["matchLabels"]}
-            cluster.store({"apiVersion": "v1", "kind": PVC, "metadata": merged(template["metadata"], own), "spec": template["spec"]})
+            create_for(cluster, workload, PVC, merged(template["metadata"], own), template["spec"])
+        elif workload.uid not in cluster.foreign:
+            cluster.acquire(cluster.get(PVC, name))
     return not any(is_deleting(cluster.get(PVC, name)) for name in names)
 
 
@@ -37,7 +46,7 @@ def create_pod(cluster, workload, name):
     metadata = {"name": name, "namespace": workload["metadata"]["namespace"], "ownerReferences": owner_references(workload),
                 "labels": {**template["metadata"]["labels"], "controller-revision-hash": revision}}
     containers = [{"name": one["name"], "image": one["image"]} for one in template["spec"]["containers"]]
-    pod = cluster.store({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": containers}})
+    pod = create_for(cluster, workload, "Pod", metadata, {"containers": containers})
     cluster.mounts[pod.uid] = claim_names(workload, name)
     schedule(cluster, pod)
 

@@ -1,0 +1,38 @@
+"""Performs the actions of a teardown plan in the JSON format, as a program that embeds the library would."""
+
+from bystanders import WORKLOADS
+from cluster import ApiError
+from cluster.library import perform_write
+from cluster.objects import at, has_condition, is_finished, merged
+
+
+def perform_action(world, action, known):
+    """`known` has the objects from which the plan was created. They and the plan's own objects are trusted, and all later ones are skipped."""
+    def is_unchanged(key):
+        return at(world.cluster.get(*key), "metadata", "uid") == at(known.get(key), "metadata", "uid")
+
+    if action["operation"] == "apply":
+        for manifest in action["manifests"]:
+            key = manifest["kind"], manifest["metadata"]["name"]
+            if world.cluster.get(*key) and not is_unchanged(key):
+                raise ApiError(409, f"{key[0]}/{key[1]} was created after the plan")
+            body = merged(manifest, {"metadata": {"uid": at(world.cluster.get(*key), "metadata", "uid")}})
+            known[key] = world.write({"verb": "apply", "object": {"kind": key[0], "name": key[1]}, "body": body, "fieldManager": "kubectl"})
+        return
+    key = action["object"]["kind"], action["object"]["name"]
+    if key not in known or not is_unchanged(key):
+        return
+    target = {**action["object"], "uid": known[key].uid}
+    if action["operation"] == "patch":
+        world.write({"verb": "patch", "object": target, "body": action["patch"]})
+    elif action["operation"] == "delete":
+        perform_write(world, {"verb": "delete", "object": target, "propagationPolicy": "Foreground" if key[0] in WORKLOADS else "Background"})
+        while key[0] in WORKLOADS and is_unchanged(key):
+            world.pause()
+    elif action["operation"] == "wait" and key[0] == "Job":
+        while not is_finished(world.cluster.get(*key)):
+            world.pause()
+        if has_condition(world.cluster.get(*key), "Failed"):
+            raise ApiError(500, f"Job/{key[1]} failed")
+    else:
+        raise NotImplementedError(action["what"])

@@ -1,0 +1,140 @@
+"""Extends a seed with foreign objects, a teardown and a recreation.
+
+All choices come from a separate random stream, so the seed keeps its change and its faults.
+"""
+
+import contextlib
+import random
+
+import bystanders
+import events
+import safety
+from cluster.objects import PVC, at, merged, server_of
+from cluster.resources import BK, PV, ZK
+from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, Change, Input, scale
+from simulation import converge, repair, world_of_seed
+from world import Event, KilledError
+
+FOREIGN_OBJECTS = (bystanders.add_copies, bystanders.add_copies, bystanders.add_claim, bystanders.add_namesake, bystanders.add_namesake)
+TEARDOWN_SHARE = 0.25
+
+
+class AbandonedError(Exception):
+    pass
+
+
+def abandon(world, _random=None):
+    world.log("EVENT the user abandons the change")
+    raise AbandonedError
+
+
+def check_torn_down(world, delete_data):
+    rendered = {(obj["kind"], obj["metadata"]["name"]) for obj in world.driver.render(world.input)}
+    for (kind, name), obj in world.cluster.objects.items():
+        must_be_deleted = delete_data if kind in safety.VOLUMES else kind == "Pod" or (kind, name) in rendered
+        # The garbage collector cannot delete a cluster-scoped object with a custom resource.
+        is_kept = world.driver.name == "reconcile" and not delete_data and "namespace" not in obj["metadata"]
+        if must_be_deleted and not is_kept and obj.uid not in world.cluster.foreign | world.acquired:
+            raise safety.ViolationError(4, f"the teardown is done, but {kind}/{name} remains")
+
+
+def tear_down(world, delete_data):
+    """Repeats the teardown until it is done. The other users leave only after it has been blocked."""
+    while True:
+        try:
+            outcome = world.driver.tear_down(world, delete_data)
+        except KilledError:
+            world.memory = {}
+            continue
+        if outcome.state == "done":
+            check_torn_down(world, delete_data)
+            return
+        if not world.obstacles and not world.zookeeper_users:
+            raise safety.ViolationError(4, f"the teardown is {outcome.state} without a cause: {outcome.message}")
+        world.obstacles, world.zookeeper_users = world.obstacles + world.zookeeper_users, []
+        repair(world)
+
+
+def harmful_changes(world):
+    """Returns changes to the input that the retained volumes do not permit."""
+    specs, changes = merged(world.deployment.specs, world.input.change.patch), []
+    if ZK in specs:
+        changes.append(scale(ZK, 1))
+    if BK in specs:
+        changes.append(Change("move the journal", {BK: {"options": {"journalDirectories": "/bk/journal/other"}}}))
+        changes += [scale(BK, specs[BK]["replicas"] - 1)] * (specs[BK]["replicas"] > 3)
+    if PV in specs:
+        counts = {"controller.container.count": "24", "pravegaservice.container.count": "24"}
+        changes += [Change("downgrade Pravega", {PV: {"version": "0.11.0"}}), Change("add containers", {PV: {"pravega": {"options": counts}}})]
+    return changes
+
+
+def check_blocked_recreation(world, change):
+    given, world.input = world.input, Input(world.deployment, Change(change.name, merged(world.input.change.patch, change.patch)))
+    world.log(f"EVENT the user recreates the cluster with a harmful input: {change.name}")
+    outcome = world.driver.run(world)
+    if outcome.state != "rejected" or bystanders.own(world, "StatefulSet"):
+        raise safety.ViolationError(1, f"the harmful recreation is {outcome.state}: {outcome.message}")
+    world.input = given
+
+
+def running_counts(world):
+    workloads, servers = bystanders.own(world, "StatefulSet"), {ZK: "zookeeper", BK: "bookie"}
+    counts = {key: sum(at(one, "spec", "replicas") for one in workloads if server_of(one) == server) for key, server in servers.items()}
+    return {key: {"replicas": count} for key, count in counts.items() if count}
+
+
+class Lifecycle:
+    def __init__(self, driver, seed):
+        self.random = random.Random(f"lifecycle {driver.name} {seed}")
+        has_all_kinds = self.random.random() < 0.3
+        self.world = world_of_seed(driver, seed, lambda deployment: ALL_KINDS if deployment is HARDENED and has_all_kinds else deployment)
+
+    def schedule(self, actions, counts, writes):
+        source = self.random
+        for action in source.choices(actions, k=source.choice(counts)):
+            # With a negative number of moments, the event happens during the first reads.
+            timing = (0, -1, 0) if action is not abandon and source.random() < 0.4 else (source.randint(0, writes), source.randrange(3),
+                                                                                         source.choice((0, source.randrange(12))))
+            self.world.pending.append(Event(lambda world, _, action=action: action(world, source), "", *timing))
+
+    def run(self):
+        """Returns "done", "recreated", or the lasting cause that blocks the executor. Raises ViolationError."""
+        world, result = self.world, None
+        tears_down = self.random.random() < TEARDOWN_SHARE
+        self.schedule((*FOREIGN_OBJECTS, bystanders.add_neighbor), (0, 1, 1, 2), world.change.writes)
+        if tears_down and not world.change.replace:
+            self.schedule((abandon,), (0, 1), world.change.writes)
+        with contextlib.suppress(AbandonedError):
+            result = converge(world)
+        if not tears_down or result not in ("done", None):
+            return result
+        self.end_faults()
+        counts, delete_data = running_counts(world), self.random.random() < 0.5
+        if self.random.random() < 0.25:
+            bystanders.add_neighbor(world, self.random)
+            world.cluster.settle()
+        self.schedule((*FOREIGN_OBJECTS, events.kill), (1, 2, 3), len(world.driver.render(world.input)))
+        tear_down(world, delete_data)
+        world.pending = []
+        if result == "done" and not delete_data:
+            bystanders.remove_obstacles(world)
+            check_blocked_recreation(world, self.random.choice(harmful_changes(world)))
+        # After an abandoned change, the volumes match the counts that were running.
+        return self.recreate({} if result or delete_data else counts)
+
+    def end_faults(self):
+        world, cluster = self.world, self.world.cluster
+        world.pending, world.memory, cluster.admit = [], {}, lambda obj: obj
+        for service in cluster.all("Service"):
+            cluster.commit(merged(service, {"metadata": {"finalizers": None}}))
+        repair(world)
+
+    def recreate(self, counts):
+        world = self.world
+        world.change = NO_CHANGE
+        world.input = Input(world.deployment, Change("recreate", merged(world.input.change.patch, counts)))
+        world.log(f"EVENT the user recreates the cluster on {len(bystanders.own(world, PVC))} PVCs")
+        self.schedule((*FOREIGN_OBJECTS, events.kill), (0, 1), len(world.driver.render(world.input)))
+        result = converge(world)
+        return "recreated" if result == "done" else result
