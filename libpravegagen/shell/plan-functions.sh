@@ -54,7 +54,7 @@ read_pods() {
   for ((i = 0; i <= $2 || i < 2; i++)); do names+=("pod/$1-$i") uids[i]='' revisions[i]='' states[i]=absent; done
   read_fields '{range .items[*]}{.metadata.name},{.metadata.uid},{.metadata.labels.controller-revision-hash},{.status.conditions[?(@.type=="Ready")].status},{.metadata.deletionTimestamp}{"\n"}{end}' "${names[@]}"
   while IFS=, read -r name uid revision state deleted; do
-    [ -n "$name" ] || continue
+    [ -n "$revision" ] || continue
     i=${name##*-}
     uids[i]=$uid revisions[i]=$revision states[i]=unready
     if [ -n "$deleted" ]; then states[i]=terminating; elif [ "$state" = True ]; then states[i]=ready; fi
@@ -96,6 +96,24 @@ has_at_most() {
 is_absent() {
   read_fields '{.metadata.uid}' "$1"
   [ -z "$fields" ] || not_yet "$1 still exists"
+}
+
+# Fails if the object exists without the marks that has_our_marks() in src/compare/ownership.cc requires.
+is_ours() {
+  local marks manager part app release member zookeeper memory record name=${1#*/}
+  read_fields '{.metadata.labels.pravega_cluster}{.metadata.labels.bookkeeper_cluster}{.spec.selector.matchLabels.pravega_cluster}{.spec.selector.matchLabels.bookkeeper_cluster}|{.metadata.labels.app\.kubernetes\.io/managed-by}|{.metadata.labels.app\.kubernetes\.io/part-of}|{.metadata.labels.app}|{.metadata.labels.release}|{.spec.template.metadata.labels.kind}|{.data.ZK_URL}|{.data.BOOKIE_MEM_OPTS}|{.metadata.annotations.pravegagen\.io/record}' "$1"
+  IFS='|' read -r marks manager part app release member zookeeper memory record <<<"$fields"
+  if [[ -z $fields || $marks || $manager == pravegagen || $zookeeper && $memory ]]; then return 0; fi
+  case $1 in
+  statefulset/*) [ "$member" = ZookeeperMember ] ;;
+  persistentvolumeclaim/*) [[ $manager/$part == Helm/pravega || $record || ${name%-*} == *"-$app" ]] ;;
+  *) [[ $manager/$part == Helm/pravega || $app && $app == "$release" && $name == "$app"* ]] ;;
+  esac
+}
+
+require_ours() {
+  local object
+  for object; do is_ours "$object" || abort "$object belongs to another application, so it was not changed (PVG1916)."; done
 }
 
 was_not_created() { is_absent "$1" || plan_outdated "$1 has been created"; }
@@ -193,11 +211,30 @@ delete_object() {
   ! "$5" || not_yet "$1 still exists"
 }
 
-# Usage: delete_selected TYPE PATH SELECTOR
+delete_if_ours() {
+  if [ -z "$target" ]; then
+    read_fields '{.metadata.uid}' "$1"
+    [ -n "$fields" ] || return 0
+    target=${3:-$fields}
+  fi
+  if is_ours "$1"; then delete_object "$@"; else echo "    $1 is kept, because it lacks the labels of this cluster." >&2; fi
+}
+
+# Usage: list_selected TYPE SELECTOR [NAME_PREFIX...]
+list_selected() {
+  local found name short
+  found=$(kube get "$1" -l "$2" -o name) || exit
+  for name in $found; do
+    short=${name#*/}
+    if [[ $# == 2 || " ${*:3} " == *" ${short%-*}- "* && ${short##*-} =~ ^(0|[1-9][0-9]{0,2})$ ]]; then echo "$name"; fi
+  done
+}
+
+# Usage: delete_selected PATH TYPE SELECTOR [NAME_PREFIX...]
 delete_selected() {
   local found name
-  found=$(kube get "$1" -l "$3" -o name) || exit
-  for name in $found; do poll delete_object "$name" "$2${name#*/}" '' Background true; done
+  found=$(list_selected "${@:2}") || exit
+  for name in $found; do poll delete_object "$name" "$1${name#*/}" '' Background true; done
 }
 
 # Usage: delete_pod SET ORDINAL UID
@@ -224,7 +261,7 @@ replace_pods() {
   read_pods "$1" "$desired"
   if [[ $2 == restart && ${restart%% *} != "$generation" ]]; then
     restart="$generation ${uids[*]:0:desired}"
-    kube patch "statefulset/$1" --type=merge -p '{"metadata":{"annotations":{"pravegagen.io/restart":"'"$restart"'"}}}' || return
+    kube patch "statefulset/$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"annotations":{"pravegagen.io/restart":"'"$restart"'"}}}' || return
     read_pods "$1" "$desired"
   fi
   for ((n = 0; n < desired; n++)); do
@@ -253,7 +290,7 @@ restart_deployment() {
   read_workload "$1"
   [ "$restart" != started ] || return 0
   [ -z "$restart" ] || mark='"metadata":{"annotations":{"pravegagen.io/restart":"started"}},'
-  kube patch "$1" --type=merge -p "{$mark"'"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"generation '"$generation"'"}}}}}'
+  kube patch "$1" --type=merge --field-manager=pravegagen -p "{$mark"'"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"generation '"$generation"'"}}}}}'
 }
 
 # Usage: patch_object OBJECT PATCH [SCALES_DOWN_TO]
@@ -265,7 +302,7 @@ patch_object() {
     ((${fields#*,} > $3)) || return 0
     patch=${patch/@/${fields%,*}}
   fi
-  preconditions && kube patch "$1" --type=merge -p "$patch"
+  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p "$patch"
 }
 
 scale_to() {
@@ -276,7 +313,7 @@ scale_to() {
   ((count != $2)) || return 0
   if [[ $1 == statefulset/* ]] && ((count > $2)); then is_absent "pod/${1#*/}-$count" || return; fi
   next=$((count - 1 > $2 ? count - 1 : $2))
-  preconditions && kube patch "$1" --type=merge -p '{"metadata":{"resourceVersion":"'"$version"'"},"spec":{"replicas":'"$next"'}}' || return
+  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$version"'"},"spec":{"replicas":'"$next"'}}' || return
   ((next == $2)) || not_yet "Scaled to $next"
 }
 
@@ -308,9 +345,43 @@ update_keeping_replicas() {
 
 merged_manifest() { kube patch --local -f - --type=merge -p "$1" -o json <<<"$manifests"; }
 
-# Usage: update_object OBJECT KEEPS_LOAD_BALANCER_CLASS. cmd/pravegagen/apply/update.cc explains the method.
+# Usage: read_managers OBJECT IGNORED_ENTRY. Sets $installed to the fields of the installers (src/compare/foreign_fields.h), $removals to the
+# JSON patch that removes their entries, and $foreign if another program has set fields.
+read_managers() {
+  local i=-1 name operation subresource api owned path
+  local names='^(pravegagen|autoscaler|kubectl(-create|-replace|-client-side-apply|-last-applied)?|before-first-apply|helm|(helm|kustomize|argocd)-controller|(pravega|bookkeeper|zookeeper)-operator)$'
+  local keys='"f:(selector|app.kubernetes.io/part-of|pravegagen.io/checksum|ZK_URL|env.sh)"'
+  installed=() removals='' foreign=''
+  read_fields '{range .metadata.managedFields[*]}{.manager}|{.operation}|{.subresource}|{.apiVersion}|{.fieldsV1}{"\n"}{end}' "$1" --show-managed-fields
+  while IFS='|' read -r name operation subresource api owned; do
+    i=$((i + 1))
+    [[ $operation && $subresource != status && $name/$operation/$subresource != "$2" ]] || continue
+    if [[ $subresource || $name =~ $names || $owned =~ $keys ]]; then
+      installed+=("${owned:-null}") api_version=$api path='"path":"/metadata/managedFields/'$i
+      removals='{"op":"test",'$path'/manager","value":"'${name//[\"\\]/}'"},{"op":"remove",'$path'"}'${removals:+,}$removals
+    else
+      foreign=yes
+    fi
+  done <<<"$fields"
+}
+
+# Usage: take_installed_fields OBJECT RESOURCE_VERSION. The next apply then removes those fields unless its manifest has them. The records
+# of unfinished changes are exempt. Prints the new resourceVersion.
+take_installed_fields() {
+  local owned all='{}'
+  for owned in ${installed[@]+"${installed[@]}"}; do
+    all=$(kube patch --local -f - --type=merge -p '{"fields":'"$owned}" -o 'jsonpath={.fields}' <<<'{"apiVersion":"pravegagen.io/v1alpha1","kind":"Fields","metadata":{"name":"all"},"fields":'"${all:-null}}") || return
+  done
+  all=$(sed -E 's#,"f:pravegagen.io/res(tart|izing)":\{\}##g; s#"f:pravegagen.io/res(tart|izing)":\{\},?##' <<<"$all")
+  [ -z "$removals" ] || removals+=',{"op":"add","path":"/metadata/managedFields/-","value":{"manager":"'$manager'","operation":"Apply","apiVersion":"'$api_version'","fieldsType":"FieldsV1","fieldsV1":'${all:-null}'}}'
+  [ -z "$2" ] || removals+=${removals:+,}'{"op":"replace","path":"/metadata/resourceVersion","value":"'$2'"}'
+  kube patch "$1" --type=json -p "[$removals]" -o 'jsonpath={.metadata.resourceVersion}'
+}
+
+# Usage: update_object OBJECT KEEPS_LOAD_BALANCER_CLASS. cmd/pravegagen/apply/update.cc explains the method. A script cannot copy the fields
+# of other programs into a replacement, so it avoids the replace if there are any.
 update_object() {
-  local version class resizing finalizers metadata='' whole=$manifests applied replaced others compared='jsonpath={.metadata.labels}{.data}{.spec}{.rules}'
+  local version class resizing finalizers metadata='' whole=$manifests applied replaced compared='jsonpath={.metadata.annotations.pravegagen\.io/replaced-by}{.metadata.labels}{.data}{.spec}{.rules}'
   read_fields '{.metadata.resourceVersion},{.spec.loadBalancerClass},{.metadata.annotations.pravegagen\.io/resizing},{.metadata.finalizers}' "$1"
   IFS=, read -r version class resizing finalizers <<<"$fields"
   "$2" || class=
@@ -323,15 +394,18 @@ update_object() {
   [ -z "$metadata$class" ] || whole=$(merged_manifest '{"metadata":{'"$metadata}$class}") || exit
   applied=$(server_side_apply --dry-run=server -o "$compared" <<<"$manifests" 2>/dev/null | sed -E 's/,"[^"]*restartedAt":"[^"]*"//; s/"[^"]*restartedAt":"[^"]*",?//')
   if replaced=$(kube replace -f - --dry-run=server -o "$compared" <<<"$whole" 2>/dev/null) && [ "$replaced" != "$applied" ]; then
-    replaced=$(kube replace -f - -o 'jsonpath={.metadata.resourceVersion}' <<<"$whole") || return
+    read_managers "$1" ''
+    if [[ $foreign && $applied ]]; then
+      replaced=$(take_installed_fields "$1" "$version") || return
+    else
+      replaced=$(kube replace -f - -o 'jsonpath={.metadata.resourceVersion}' <<<"$whole") || return
+    fi
     version=${version:+$replaced} whole=
   fi
   if [ -z "$version" ]; then whole=$manifests; elif [[ -z $whole || $finalizers || $resizing ]]; then whole=$(merged_manifest '{"metadata":{"resourceVersion":"'"$version"'"}}') || exit; fi
   server_side_apply <<<"$whole" || return
-  read_fields '{range .metadata.managedFields[*]}{.manager}/{.operation}/{.subresource}{"\n"}{end}' "$1" --show-managed-fields
-  others=$(awk -F/ -v own="$manager/Apply/" 'NF == 3 && $0 != own && $3 != "status" { path = "\"path\":\"/metadata/managedFields/" NR - 1
-    all = "{\"op\":\"test\"," path "/manager\",\"value\":\"" $1 "\"},{\"op\":\"remove\"," path "\"}" (all ? "," all : "") } END { print all }' <<<"$fields")
-  [ -z "$others" ] || kube patch "$1" --type=json -p "[$others]" || true
+  read_managers "$1" "$manager/Apply/"
+  [ -z "$removals" ] || kube patch "$1" --type=json -p "[$removals]" || true
 }
 
 # Usage: expect_state OBJECT TITLE PATTERN...

@@ -14,6 +14,7 @@
 #include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/print_result.h"
+#include "io/admission.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
 #include "operations/stages.h"
@@ -141,6 +142,9 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     return session.run_once(namespace_, std::move(words), is_quiet, output);
   };
+  const auto dry_run = [&](const std::string& namespace_, const std::vector<std::string>& words, std::string_view input) {
+    return session.attempt(namespace_, words, input).output;
+  };
   options.format = pravegagen::Format::json;
   const Replan replan = teardown ? Replan() : [&] {
     pravegagen::Options rest = options;
@@ -148,6 +152,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
     rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
     if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
+    add_admitted_objects(inputs, rest, dry_run, live);
     const pravegagen::Result planned = pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest);
     if (!planned.output().empty()) return parse_json(std::string(planned.output()));
     print_diagnostics(planned, arguments);
@@ -157,16 +162,21 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   for (std::optional<Value> confirmed;;) {
     Inputs live;
     if (const Failure failure = answer_reads(reads, options, get, live)) return io_failure(*failure);
-    pravegagen::Result planned = pravegagen::next(live.list, inputs.list, options);
+    if (!teardown) add_admitted_objects(inputs, options, dry_run, live);
+    pravegagen::Options update = options;
+    if (teardown) update.accepted = {};  // These values belong to the teardown.
+    pravegagen::Result planned = pravegagen::next(live.list, inputs.list, update);
     if (!planned.ok()) return print_result(planned, arguments);
     const Value step = parse_json(std::string(planned.output()));
     reject_operator_cluster(step.text_at("origin"));
-    if (teardown) planned = teardown(inputs.list, options);
+    if (teardown) planned = teardown(live.list, inputs.list, options);
     if (!planned.ok()) return print_result(planned, arguments);
     const Value plan = teardown ? parse_json(std::string(planned.output())) : at(step, "plan");
     if (!at(plan, "blockers").empty()) {
       options.format = pravegagen::Format::text;
-      return print_result(pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options), arguments);
+      return print_result(
+          teardown ? teardown(live.list, inputs.list, options) : pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options),
+          arguments);
     }
     if (confirmed == plan) return run_confirmed(session, plan, live, options, replan);
     if (confirmed) {

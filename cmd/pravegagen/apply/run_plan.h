@@ -9,7 +9,8 @@
 
 namespace cli {
 
-using Teardown = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& inputs, const pravegagen::Options& options)>;
+using Teardown = std::function<pravegagen::Result(const std::vector<pravegagen::Input>& live, const std::vector<pravegagen::Input>& inputs,
+                                                  const pravegagen::Options& options)>;
 
 // Runs the teardown, or without one the plan that updates the cluster. Returns the exit code. Throws UsageError.
 [[nodiscard]] int plan_and_run(const Arguments& arguments, const Teardown& teardown = {});

@@ -19,6 +19,7 @@ std::string kubectl_argument(const ObjectRef& object) { return kubectl_type(obje
 std::vector<Value> Transport::get(const std::vector<ObjectRef>& objects) {
   Session::Words names;
   for (const ObjectRef& object : objects) names.push_back(kubectl_argument(object));
+  if (objects.front().kind != "Pod") names.emplace_back("--show-managed-fields");
   return session_.get(objects.front().namespace_, std::move(names));
 }
 
@@ -49,8 +50,10 @@ Session::Reply Transport::send(const std::vector<Write>& writes) {
     case Write::Verb::apply: return apply(writes);
     case Write::Verb::update: return update_object(session_, write);
     case Write::Verb::patch:
-      return session_.send(object.namespace_,
-                           {"patch", kubectl_argument(object), "--type=merge", "-p", compact_json(write.body), "-o", "json"}, {});
+      return session_.send(
+          object.namespace_,
+          {"patch", kubectl_argument(object), "--type=merge", "-p", compact_json(write.body), "--field-manager=pravegagen", "-o", "json"},
+          {});
     case Write::Verb::remove: reply = remove(object, write.body); break;
     case Write::Verb::exec: reply = exec(object, write.body); break;
   }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "apply/transport.h"
+#include "compare/foreign_fields.h"
 #include "execution/writes.h"
 #include "value/json_writer.h"
 
@@ -31,14 +32,27 @@ Value dry_run_fields(Session& session, const pvg::ObjectRef& target, Session::Wo
   return Value::list({at(object, {"metadata", "labels"}), at(object, "data"), std::move(spec), at(object, "rules")});
 }
 
-// Makes `manager` the only owner of the object's fields, so that a later apply removes the fields that its manifest no longer sets.
-void remove_other_field_managers(Session& session, const pvg::ObjectRef& target, const std::string& manager) {
+// Copies the live annotations that the update does not change. Returns whether it removes any.
+bool keep_annotations(const pvg::execution::Write& write, Value& replacement) {
+  Value annotations = at(replacement, {"metadata", "annotations"});
+  bool removes = false;
+  for (const pvg::Member& old : members(at(write.live, {"metadata", "annotations"}))) {
+    const Value* change = at(write.difference, {"metadata", "annotations"}).find(old.key);
+    if (change == nullptr && old.key != "kubectl.kubernetes.io/last-applied-configuration") annotations.set(old.key, old.value);
+    removes = removes || (change != nullptr && change->is_null());
+  }
+  if (!annotations.is_null()) replacement.find("metadata")->set("annotations", std::move(annotations));
+  return removes;
+}
+
+// Makes `manager` the only owner of the rendered fields, so that a later apply removes the fields that its manifest no longer sets.
+void remove_other_installers(Session& session, const pvg::ObjectRef& target, const std::string& manager) {
   for (const Value& object : session.get(target.namespace_, {kubectl_argument(target), "--show-managed-fields"})) {
     const Value::List& entries = items(at(object, {"metadata", "managedFields"}));
     Value patch = Value::list({});
     for (std::size_t i = entries.size(); i-- > 0;) {
       const bool is_own = entries[i].text_at("manager") == manager && entries[i].text_at("operation") == "Apply";
-      if (is_own || entries[i].text_at("subresource") == "status") continue;
+      if (is_own || !is_installer(entries[i])) continue;
       // The API server sorts the entries by time, so an index can refer to another entry by now.
       const std::string path = "/metadata/managedFields/" + std::to_string(i);
       patch.push_back(Value::map({{"op", "test"}, {"path", path + "/manager"}, {"value", entries[i].text_at("manager")}}));
@@ -79,21 +93,17 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
     return reply.failure ? reply : send(apply, manifest);
   }
 
-  // An apply keeps the fields of other managers, and a replace removes them. An admission webhook can set immutable fields when an object
-  // is created: the common one, loadBalancerClass, is copied, and for any other the rejected replace is skipped.
-  Value replacement = with_kept_metadata(live, manifest);
-  const Value& balancer_class = at(write.live, {"spec", "loadBalancerClass"});
-  if (!balancer_class.is_null() && at(manifest, "spec").text_at("type") == "LoadBalancer" &&
-      at(manifest, {"spec", "loadBalancerClass"}).is_null()) {
-    replacement.find("spec")->set("loadBalancerClass", balancer_class);
-  }
+  // An apply keeps the fields of previous installers, and a replace removes them. If an admission webhook has set an immutable field, the
+  // replace is rejected and skipped.
+  Value replacement = with_kept_fields(live, manifest);
+  const bool removes_annotation = keep_annotations(write, replacement);
   const Session::Words replace = {"replace", "-f", "-", "-o", "json"};
   const Value replaced = write.difference.is_null() ? Value() : dry_run_fields(session, target, replace, replacement);
-  if (!replaced.is_null() && !(replaced == dry_run_fields(session, target, apply, manifest))) {
+  if (!replaced.is_null() && (removes_annotation || !(replaced == dry_run_fields(session, target, apply, manifest)))) {
     if (Session::Reply reply = send(replace, replacement); reply.failure) return reply;
   }
   Session::Reply reply = send(apply, manifest);
-  if (!reply.failure) remove_other_field_managers(session, target, manager_or_default(write.field_manager));
+  if (!reply.failure) remove_other_installers(session, target, manager_or_default(write.field_manager));
   return reply;
 }
 

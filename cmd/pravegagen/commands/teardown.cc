@@ -12,8 +12,8 @@ int run_teardown(const Arguments& arguments) {
   const bool delete_data = arguments.has("delete-data");
   if (arguments.has("apply")) {
     if (arguments.has("output")) throw UsageError("--apply cannot be used with --output");
-    return plan_and_run(arguments, [delete_data](const auto& inputs, const pravegagen::Options& given) {
-      return pravegagen::teardown(inputs, delete_data, given);
+    return plan_and_run(arguments, [delete_data](const auto& live, const auto& inputs, const pravegagen::Options& given) {
+      return pravegagen::live_teardown(live, inputs, delete_data, given);
     });
   }
   for (const OptionRow& row : execution_options()) {
@@ -41,7 +41,9 @@ Command teardown_command() {
           "applying the same input again restores the deployment with its data.\n\n"
           "With --delete-data, the generated PVCs are deleted. For each PravegaCluster, a Job also removes its metadata from ZooKeeper. "
           "Long-term storage "
-          "that you provide, such as an S3 bucket or an existing PVC, is not deleted.\n",
+          "that you provide, such as an S3 bucket or an existing PVC, is not deleted.\n\n"
+          "With --apply, the plan lists every PVC, and it is blocked while a workload outside the input uses the ZooKeeper ensemble or the "
+          "bookies. Objects of other applications are never deleted.\n",
           run_options(options),
           "  # Show the steps, keeping the data\n"
           "  pravegagen teardown cluster.yaml\n\n"

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/options.h"
+#include "io/admission.h"
 #include "io/connection.h"
 #include "plan/live_query.h"
 #include "text/trim.h"
@@ -26,6 +27,13 @@ Failure ask_kubectl(Connection connection, const Inputs& resources, const praveg
   const std::vector<pvg::Value> reads = requested_reads(pravegagen::next({}, resources.list, options));
   if (!reads.empty()) connection.pin_if_configured();
   Failure failure = answer_reads(reads, options, get, live);
+  const auto dry_run = [&](const std::string& namespace_, std::vector<std::string> words, std::string_view input) {
+    std::string output;
+    static_cast<void>(connection.run(
+        namespace_, {std::move(words), [&](std::string_view bytes) { output += bytes; }, [](std::string_view /*ignored*/) {}, input}));
+    return output;
+  };
+  if (!failure && !reads.empty()) add_admitted_objects(resources, options, dry_run, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
 }

@@ -53,6 +53,16 @@ namespace pravegagen {
   });
 }
 
+// Plans a teardown from the live objects, as pvg_live_teardown() describes. finding_count() is the number of blockers.
+[[nodiscard]] inline Result live_teardown(const std::vector<Input> &live, const std::vector<Input> &inputs, bool delete_data,
+                                          const Options &options = {}) {
+  const std::vector<pvg_input> live_list = detail::list_of(live);
+  const std::vector<pvg_input> list = detail::list_of(inputs);
+  return detail::with_options(options, [&](const pvg_options *given, pvg_result **handle) {
+    return pvg_live_teardown(live_list.data(), live_list.size(), list.data(), list.size(), delete_data ? 1 : 0, given, handle);
+  });
+}
+
 // Prepares the migration of clusters that the upstream operators manage. If `inputs` is empty, the live custom resources are used.
 // finding_count() is the number of objects that would change. Formats: text, yaml, json, script.
 [[nodiscard]] inline Result adopt(const std::vector<Input> &live, const std::vector<Input> &inputs = {}, const Options &options = {}) {

@@ -349,6 +349,18 @@ PVG_API pvg_status pvg_teardown(const pvg_input *inputs, size_t input_count, int
                                 pvg_result **result);
 
 /**
+ * Plans a teardown from the live objects. Unlike pvg_teardown(), the plan names every PersistentVolumeClaim, and it is blocked if a
+ * workload outside the inputs uses the ZooKeeper ensemble or the bookies. pvg_result_finding_count() is the number of blockers.
+ * @param live        The objects of the namespace, as for pvg_plan().
+ * @param live_count  The number of texts in `live`.
+ *
+ * The other parameters are the same as for pvg_teardown().
+ * @include live_teardown.c
+ */
+PVG_API pvg_status pvg_live_teardown(const pvg_input *live, size_t live_count, const pvg_input *inputs, size_t input_count,
+                                     int32_t delete_data, const pvg_options *options, pvg_result **result);
+
+/**
  * Reads a RenderMatrix, which lists the environments to render other inputs for.
  * @param matrix   One input that contains only the RenderMatrix.
  * @param options  Ignored. Pass NULL.

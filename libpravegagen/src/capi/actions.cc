@@ -113,10 +113,10 @@ constexpr Action kActions[] = {
      [](const Request& request, pvg_result& made) {
        made.compiled = reconcile_namespace(made.sources, request.source_count, request.options, given_or(request.given.now));
      }},
-    {"teardown", "teardown", "", "inputs",
+    {"teardown", "teardown", "", "inputs|live",
      [](const Request& request, pvg_result& made) {
-       made.compiled =
-           plan_teardown(made.sources, request.options, request.given.delete_data.value_or(false), output_format(request.format));
+       made.compiled = plan_teardown(made.sources, request.source_count, request.options, request.given.delete_data.value_or(false),
+                                     output_format(request.format), made.findings);
      }},
     {"stream_check", "status", "check-job", "inputs",
      [](const Request& request, pvg_result& made) {

@@ -238,7 +238,12 @@ pvg_status pvg_summarize(const pvg_input *inputs, size_t input_count, const pvg_
 }
 
 pvg_status pvg_teardown(const pvg_input *inputs, size_t input_count, int32_t delete_data, const pvg_options *options, pvg_result **result) {
-  return act("teardown", {inputs, input_count}, {}, options, result,
+  return pvg_live_teardown(nullptr, 0, inputs, input_count, delete_data, options, result);
+}
+
+pvg_status pvg_live_teardown(const pvg_input *live, size_t live_count, const pvg_input *inputs, size_t input_count, int32_t delete_data,
+                             const pvg_options *options, pvg_result **result) {
+  return act("teardown", {inputs, input_count}, {live, live_count}, options, result,
              [&](Request &request) { request.given.delete_data = delete_data != 0; });
 }
 

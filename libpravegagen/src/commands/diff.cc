@@ -11,6 +11,7 @@
 #include "compare/difference_text.h"
 #include "compare/live_objects.h"
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 #include "compare/server_defaults.h"
 #include "graph/write_node.h"
 #include "plan/bookie_heirs.h"
@@ -20,29 +21,6 @@
 namespace pvg {
 
 namespace {
-
-// What is rendered without a namespace is in the one that all live objects are in, which is returned then.
-std::string settle_namespaces(const std::vector<ComparedObject>& wanted, std::vector<ComparedObject>& live, Diagnostics& diagnostics) {
-  const auto has_none = [](const ComparedObject& object) { return object.namespace_.empty(); };
-  if (!std::all_of(wanted.begin(), wanted.end(), has_none)) return {};
-  std::set<std::string> namespaces;
-  for (const ComparedObject& object : live) {
-    if (!object.namespace_.empty()) namespaces.insert(object.namespace_);
-  }
-  if (namespaces.size() > 1) {
-    Diagnostic problem;
-    problem.code = Code::no_namespace;
-    problem.message = "the live objects are in several namespaces (" + *namespaces.begin() + ", " + *std::next(namespaces.begin()) +
-                      (namespaces.size() > 2 ? ", ...)" : ")") + ", but the custom resources do not specify one";
-    problem.hint = "set metadata.namespace or pass --namespace";
-    diagnostics.add(std::move(problem));
-  }
-  for (ComparedObject& object : live) {
-    object.namespace_.clear();
-    if (Value* metadata = object.tree.find("metadata")) metadata->erase("namespace");
-  }
-  return namespaces.empty() ? std::string() : *namespaces.begin();
-}
 
 // A Job that takes itself away when it is done is not missed.
 bool is_done_with(const ComparedObject& object) {
@@ -103,24 +81,56 @@ std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std
   return live_objects(documents, diagnostics);
 }
 
-LiveSide live_side(std::vector<ComparedObject> live, const Program& program, std::vector<ComparedObject>& wanted,
+std::string settle_namespaces(const std::vector<ComparedObject>& wanted, std::vector<ComparedObject>& live, Diagnostics& diagnostics) {
+  const auto has_none = [](const ComparedObject& object) { return object.namespace_.empty(); };
+  if (!std::all_of(wanted.begin(), wanted.end(), has_none)) return {};
+  std::set<std::string> namespaces;
+  for (const ComparedObject& object : live) {
+    if (!object.namespace_.empty()) namespaces.insert(object.namespace_);
+  }
+  if (namespaces.size() > 1) {
+    Diagnostic problem;
+    problem.code = Code::no_namespace;
+    problem.message = "the live objects are in several namespaces (" + *namespaces.begin() + ", " + *std::next(namespaces.begin()) +
+                      (namespaces.size() > 2 ? ", ...)" : ")") + ", but the custom resources do not specify one";
+    problem.hint = "set metadata.namespace or pass --namespace";
+    diagnostics.add(std::move(problem));
+  }
+  for (ComparedObject& object : live) {
+    object.namespace_.clear();
+    if (Value* metadata = object.tree.find("metadata")) metadata->erase("namespace");
+  }
+  return namespaces.empty() ? std::string() : *namespaces.begin();
+}
+
+LiveSide live_side(std::vector<ComparedObject> live, const std::vector<std::string>& accepted, std::vector<ComparedObject>& wanted,
                    Diagnostics& diagnostics) {
   LiveSide side;
   side.namespace_ = settle_namespaces(wanted, live, diagnostics);
-  std::vector<ClusterName> clusters = cluster_names(program);
-  std::vector<ClusterName> replaced = replaced_bookies(live, wanted, LiveState(live));
-  std::move(replaced.begin(), replaced.end(), std::back_inserter(clusters));
-  const std::vector<ComparedObject> made = made_for(clusters, live, wanted);
-  const ObjectIndex ours(made);
+  side.pools = other_pools(live, wanted, accepted);
+  std::vector<ClusterName> replaced;
+  for (const BookiePool& pool : side.pools) {
+    if (pool.is_replaced) replaced.push_back(pool.cluster);
+  }
+  const Ownership ownership(wanted, live, replaced);
   const ObjectIndex rendered(wanted);
-  for (ComparedObject& object : live) {
+  for (const ComparedObject& object : live) {
+    const Relation relation = ownership.of(object);
+    if (relation == Relation::conflict) side.conflicts.push_back(object);
+    if (relation == Relation::foreign) side.foreign.push_back(object);
+    if (relation == Relation::conflict || relation == Relation::foreign) continue;
     const bool has_state = is_workload(object) || object.kind == "PersistentVolumeClaim" || object.kind == "Job" ||
                            object.kind == "ConfigMap" || object.kind == "Pod" || is_our_resource(object.tree);
     if (has_state) side.state.push_back(object);
     const ComparedObject* same = rendered.find(object);
-    if (same == nullptr && ours.find(object) == nullptr) continue;
-    strip_server_fields(object.tree, same == nullptr ? Value() : same->tree);
-    side.objects.push_back(std::move(object));
+    if (same == nullptr && relation != Relation::own) continue;
+    Value& tree = side.objects.emplace_back(object).tree;
+    strip_server_fields(tree, same == nullptr ? Value() : same->tree);
+    if (same == nullptr || relation != Relation::borrowed) continue;
+    // As zookeeper-operator does, a plan sets only the pull secrets of the ServiceAccount that the input names.
+    Value account = tree;
+    if (const Value* secrets = same->tree.find("imagePullSecrets")) account.set("imagePullSecrets", *secrets);
+    wanted[static_cast<std::size_t>(same - wanted.data())].tree = std::move(account);
   }
   const ObjectIndex there(side.objects);
   const auto is_missed = [&](const ComparedObject& object) { return !is_done_with(object) || there.find(object) != nullptr; };

@@ -12,6 +12,7 @@
 #include "compare/live_objects.h"
 #include "compare/object_difference.h"
 #include "compare/server_defaults.h"
+#include "plan/bookie_heirs.h"
 
 namespace pvg {
 
@@ -26,12 +27,18 @@ struct LiveSide {
   std::vector<ComparedObject> done_jobs;  // wanted ones that take themselves away, and are not there
   std::vector<ComparedObject> state;      // as they are: workloads, Jobs, claims, ConfigMaps and our resources
   std::string namespace_;                 // that all are in where the wanted ones name none; then it is taken from the objects too
+  std::vector<ComparedObject> conflicts;  // See Relation in compare/ownership.h for both lists.
+  std::vector<ComparedObject> foreign;
+  std::vector<BookiePool> pools;
 };
+
+// If no rendered object has a namespace, this removes the namespace of the live objects and returns it.
+std::string settle_namespaces(const std::vector<ComparedObject>& wanted, std::vector<ComparedObject>& live, Diagnostics& diagnostics);
 
 // What a cluster has of the program's objects, from what kubectl printed, made comparable with the wanted ones: without what
 // servers add. From these the Jobs that are done go.
-[[nodiscard]] LiveSide live_side(std::vector<ComparedObject> live, const Program& program, std::vector<ComparedObject>& wanted,
-                                 Diagnostics& diagnostics);
+[[nodiscard]] LiveSide live_side(std::vector<ComparedObject> live, const std::vector<std::string>& accepted,
+                                 std::vector<ComparedObject>& wanted, Diagnostics& diagnostics);
 
 // Reads the objects that kubectl printed from the sources between the two indexes.
 [[nodiscard]] std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std::size_t begin, std::size_t end,

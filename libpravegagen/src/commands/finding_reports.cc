@@ -7,6 +7,7 @@
 
 #include "commands/trial.h"
 #include "compare/tree_difference.h"
+#include "plan/conflicts.h"
 #include "value/diagnostic_at.h"
 
 namespace pvg {
@@ -199,6 +200,10 @@ void warn_of_unsafe_changes(const std::vector<Source>& sources, const CompileOpt
   for (Diagnostic& diagnostic : FindingReports(sources, options, state, now).locate(findings)) {
     diagnostic.severity = Severity::warning;
     diagnostics.add(std::move(diagnostic));
+  }
+  for (const ComparedObject& object : state.conflicts) {
+    const Blocker conflict = conflict_with(object);
+    diagnostics.add({conflict.code, Severity::warning, {}, {}, conflict.object + ": " + conflict.message, conflict.hint, {}, false});
   }
   diagnostics.sort();
 }

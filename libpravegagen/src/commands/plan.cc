@@ -12,7 +12,7 @@
 #include "commands/tree_text.h"
 #include "compare/workload_change.h"
 #include "effective/server_rules.h"
-#include "model/security.h"
+#include "plan/conflicts.h"
 #include "plan/helm_release.h"
 #include "plan/live_query.h"
 #include "plan/live_state.h"
@@ -80,6 +80,24 @@ Value findings_value(const std::vector<change::Finding>& findings) {
                               {"message", finding.message}}));
   }
   return out;
+}
+
+void explain_pool(const BookiePool& pool, FindingReports& reports, Plan& plan) {
+  if (pool.is_replaced) {
+    reports.accepts(rename_key(pool.cluster.name));
+    reports.accepts(rename_key(pool.replacement));
+  }
+  if (pool.is_replaced || pool.replacement.empty()) return;
+  const std::string fact = concat(
+      {"BookkeeperCluster \"", pool.cluster.name, "\" stores the same ledgers as \"", pool.replacement, "\" but is not in the input"});
+  const std::string move = "move its ledgers and then delete it, pass --accept " + rename_key(pool.cluster.name);
+  for (change::Finding& finding : plan.findings) {
+    if (finding.key() != rename_key(pool.replacement)) continue;
+    finding.message = fact + ", so it has either been renamed or omitted";
+    finding.hint = "to keep it, add it to the input; to " + move;
+    return;
+  }
+  plan.stages.notes.push_back(concat({fact, ", so this plan does not change it. To ", move, "."}));
 }
 
 // The stages are left out if anything blocks the plan.
@@ -201,10 +219,8 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
     const std::string image = zookeeper_image(linked, run.platform);
     const ComparedObject* ensemble = linked == nullptr ? nullptr : workloads[linked->document];
     const bool is_beside = ensemble != nullptr && ensemble->namespace_ == resource.namespace_;
-    out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, "IfNotPresent",
-                   security::pod_context_without_volumes(run.platform), storage_outside(resource, objects), ensemble,
-                   is_beside ? ensemble : workloads[resource.document]});
-    out.back().job_metadata = run.platform.job_metadata;
+    out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, storage_outside(resource, objects),
+                   ensemble, is_beside ? ensemble : workloads[resource.document]});
     if (run.links.pravega[i].bookkeeper != nullptr) out.back().ledgers = ledger_path_option(pravega_of(resource)).value.value_or("");
   }
   return out;
@@ -213,6 +229,8 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
 void complete_plan(const std::vector<Source>& sources, const CompileOptions& options, const Run& now, OldState old, PreviousState& state,
                    Plan& plan, Diagnostics& diagnostics) {
   Stages& stages = plan.stages;
+  for (const ComparedObject& object : state.conflicts) stages.blockers.push_back(conflict_with(object));
+  if (!stages.blockers.empty()) return;
   if (old == OldState::live && state.before.empty() && !has_claims(state.after, state.context)) {
     check_first_installation(state.after, state.context, stages, diagnostics);
     if (diagnostics.has_errors()) return;
@@ -226,6 +244,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
         "cluster instead, or stop the operator first.");
   }
   if (old == OldState::live) note_small_claims(state.after, LiveState(state.context), stages);
+  for (const BookiePool& pool : state.pools) explain_pool(pool, reports, plan);
   report_findings(plan.findings, old, reports, stages, diagnostics);
   if (state.ignored_error) {
     stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +
@@ -247,6 +266,9 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
   reports.report_unused(diagnostics);
+  for (const BookiePool& pool : state.pools) record_rename(pool, input.before, stages);
+  protect_foreign_objects(state.foreign, input.before, input.state, stages);
+  if (!stages.blockers.empty()) stages.stages.clear();
   add_job_metadata(now.platform.job_metadata, stages);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
   const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
@@ -291,15 +313,25 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   return result;
 }
 
-CompileResult plan_teardown(const std::vector<Source>& sources, const CompileOptions& options, bool delete_data, OutputFormat format) {
+CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options, bool delete_data,
+                            OutputFormat format, std::size_t& blockers) {
   CompileResult result;
   CompileOptions running = options;
   running.runs = true;  // The rules for a server's configuration must not prevent its removal.
-  const Run run = compiled(sources, running, result.diagnostics);
+  const Run run = compiled(sources, running, result.diagnostics, 0, input_count);
+  refuse_blank(sources, input_count, result.diagnostics);
+  std::vector<ComparedObject> live = read_objects(sources, input_count, sources.size(), result.diagnostics);
+  Stages stages;
+  if (!result.diagnostics.has_errors()) {
+    const std::vector<ComparedObject> objects = compared_objects(run.graph);
+    settle_namespaces(objects, live, result.diagnostics);
+    stages = teardown({objects, cluster_metadata(run, objects), delete_data, input_count < sources.size() ? &live : nullptr,
+                       options.accepted, run.platform});
+  }
+  if (is_executed(format)) report_blockers(stages, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  const std::vector<ComparedObject> objects = compared_objects(run.graph);
-  const Stages stages = teardown({objects, cluster_metadata(run, objects), delete_data});
+  blockers = stages.blockers.size();
   result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
   return result;
 }

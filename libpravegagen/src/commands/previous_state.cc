@@ -94,14 +94,20 @@ bool compile_despite_rules(const std::vector<Source>& sources, const CompileOpti
   return std::none_of(problems.all().begin(), problems.all().end(), spoils_objects);
 }
 
-PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const Run& now,
+PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const CompileOptions& options,
                          Diagnostics& diagnostics) {
   PreviousState state;
   state.after = std::move(rendered);
-  LiveSide live = live_side(std::move(objects), now.program, state.after, diagnostics);
+  LiveSide live = live_side(std::move(objects), options.accepted, state.after, diagnostics);
   state.before = std::move(live.objects);
   state.context = std::move(live.state);
   state.done_jobs = std::move(live.done_jobs);
+  state.conflicts = std::move(live.conflicts);
+  state.foreign = std::move(live.foreign);
+  state.pools = std::move(live.pools);
+  for (BookiePool& pool : state.pools) {
+    if (!live.namespace_.empty()) pool.cluster.namespace_ = live.namespace_;
+  }
   // The record of an unfinished change is not a difference. A plan finds it in the context and continues it.
   for (ComparedObject& object : state.before) {
     if (Value* annotations = is_workload(object) ? member_at(object.tree, "metadata.annotations") : nullptr) {
@@ -111,7 +117,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
     }
   }
   // With an explicit namespace, no command of a plan depends on kubectl's context.
-  for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs}) {
+  for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs, &state.foreign}) {
     if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
   }
   state.origin = find_origin(state.before, state.after);
@@ -128,7 +134,7 @@ PreviousState previous_state(const std::vector<Source>& sources, std::size_t new
   if (old == OldState::live) {
     std::vector<ComparedObject> objects = read_objects(sources, new_count, sources.size(), diagnostics);
     if (diagnostics.has_errors()) return state;
-    return live_state(std::move(objects), std::move(state.after), now, diagnostics);
+    return live_state(std::move(objects), std::move(state.after), options, diagnostics);
   }
   if (sources.size() > new_count) read_previous_input(sources, new_count, now, options, state, diagnostics);
   state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));

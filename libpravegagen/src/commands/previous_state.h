@@ -18,6 +18,9 @@ struct PreviousState {
   std::vector<ComparedObject> context;    // See change::Side. For a live state, these are the objects with their status.
   std::vector<ComparedObject> done_jobs;  // Rendered Jobs that have already run and were deleted.
   std::vector<ClusterName> replaced_bookies;
+  std::vector<ComparedObject> conflicts;  // These three are the members of LiveSide.
+  std::vector<ComparedObject> foreign;
+  std::vector<BookiePool> pools;
   std::string_view origin;                  // The result of find_origin() for a live state.
   std::optional<Diagnostic> ignored_error;  // The first validation error of the previous input.
 };
@@ -33,9 +36,9 @@ struct PreviousState {
 [[nodiscard]] PreviousState previous_state(const std::vector<Source>& sources, std::size_t new_count, OldState old, const Run& now,
                                            const CompileOptions& options, Diagnostics& diagnostics);
 
-// Takes live objects as the old side. `rendered` are the objects of `now`.
-[[nodiscard]] PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const Run& now,
-                                       Diagnostics& diagnostics);
+// Takes live objects as the old side.
+[[nodiscard]] PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered,
+                                       const CompileOptions& options, Diagnostics& diagnostics);
 
 // Applies the change rules. The differences are those between `state.before` and `after`, which are objects of `now`.
 [[nodiscard]] std::vector<change::Finding> change_findings(const PreviousState& state, const Run& now,

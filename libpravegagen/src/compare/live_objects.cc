@@ -2,14 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
+#include "compare/admission.h"
+#include "compare/foreign_fields.h"
 #include "compare/object_shapes.h"
 #include "effective/server_config.h"
 #include "program/metadata.h"
@@ -43,6 +42,7 @@ constexpr auto kNotes = std::to_array<std::string_view>({
     "kubectl.kubernetes.io/",
     "kustomize.toolkit.fluxcd.io/",
     "meta.helm.sh/",
+    "pravegagen.io/record",
     "pv.kubernetes.io/",
     "service.kubernetes.io/load-balancer-",
     "volume.beta.kubernetes.io/",
@@ -257,17 +257,6 @@ void strip_node_ports(Value& live, const Value& wanted) {
   }
 }
 
-// Kinds that controllers make.
-constexpr auto kDerivedKinds = std::to_array<std::string_view>({
-    "ControllerRevision",
-    "EndpointSlice",
-    "Endpoints",
-    "Event",
-    "Lease",
-    "Pod",
-    "ReplicaSet",
-});
-
 std::string_view label_of(const ComparedObject& object, std::string_view key) {
   const Value* labels = member_at(object.tree, "metadata.labels");
   return labels == nullptr ? std::string_view() : labels->text_at(key);
@@ -277,52 +266,6 @@ std::string_view label_of(const ComparedObject& object, std::string_view key) {
 std::string_view labeled_kind(const ComparedObject& object) {
   const std::string_view part = label_of(object, "app.kubernetes.io/name");
   return part == "pravega" ? "PravegaCluster" : part == "bookkeeper" ? "BookkeeperCluster" : part == "zookeeper" ? "ZookeeperCluster" : "";
-}
-
-// The claims of sets, by namespace and "<template>-<set>". What follows that and a dash is a number.
-using SetClaims = std::set<std::pair<std::string_view, std::string>>;
-
-SetClaims claims_of_sets(const std::vector<ComparedObject>& live) {
-  SetClaims out;
-  for (const ComparedObject& object : live) {
-    const Value* templates = object.kind == "StatefulSet" ? member_at(object.tree, "spec.volumeClaimTemplates") : nullptr;
-    if (templates == nullptr || !templates->is_list()) continue;
-    for (const Value& one : templates->items()) {
-      const Value* metadata = one.find("metadata");
-      if (metadata != nullptr) out.emplace(object.namespace_, std::string(metadata->text_at("name")) + "-" + object.name);
-    }
-  }
-  return out;
-}
-
-bool is_derived(const ComparedObject& object, const SetClaims& claims) {
-  if (holds(kDerivedKinds, object.kind)) return true;
-  if (object.kind == "ConfigMap" && object.name == "kube-root-ca.crt") return true;
-  const std::size_t number = object.name.find_last_not_of("0123456789") + 1;
-  return object.kind == "PersistentVolumeClaim" && number > 1 && number < object.name.size() && object.name[number - 1] == '-' &&
-         claims.contains({object.namespace_, object.name.substr(0, number - 1)});
-}
-
-// Kind, name and namespace of clusters. Those that name no namespace come first.
-using ClusterSet = std::set<std::tuple<std::string_view, std::string_view, std::string_view>>;
-
-// Where one of the two names no namespace, that says nothing against it.
-bool is_in(const ClusterSet& clusters, std::string_view kind, std::string_view name, const ComparedObject& object) {
-  if (kind == object.kind) return false;
-  const auto first = clusters.lower_bound({kind, name, {}});
-  if (first == clusters.end() || std::get<0>(*first) != kind || std::get<1>(*first) != name) return false;
-  return object.namespace_.empty() || std::get<2>(*first).empty() || clusters.contains({kind, name, object.namespace_});
-}
-
-// The operators' labels name the cluster that an object is for; ours do as Kubernetes recommends it.
-bool is_made_for(const ClusterSet& clusters, const ComparedObject& object) {
-  const Value* owners = member_at(object.tree, "metadata.ownerReferences");
-  const auto is_owner = [&](const Value& owner) { return is_in(clusters, owner.text_at("kind"), owner.text_at("name"), object); };
-  if (owners != nullptr && owners->is_list() && std::any_of(owners->items().begin(), owners->items().end(), is_owner)) return true;
-  const bool is_ours = label_of(object, "app.kubernetes.io/managed-by") == "pravegagen";
-  return (is_ours && is_in(clusters, labeled_kind(object), label_of(object, "app.kubernetes.io/instance"), object)) ||
-         is_in(clusters, "PravegaCluster", label_of(object, "pravega_cluster"), object) ||
-         is_in(clusters, "BookkeeperCluster", label_of(object, "bookkeeper_cluster"), object);
 }
 
 }  // namespace
@@ -346,7 +289,19 @@ std::vector<ComparedObject> live_objects(const std::vector<Document>& documents,
 }
 
 void strip_server_fields(Value& live, const Value& wanted) {
+  Value admitted = at(live, kAdmittedMember);
+  live.erase(kAdmittedMember);
+  if (!admitted.is_null() && !wanted.is_null()) {
+    strip_server_fields(live, wanted);
+    strip_server_fields(admitted, wanted);
+    const Value count = at(live, {"spec", "replicas"});  // The dry run does not change it.
+    undo_admission(live, admitted, wanted);
+    if (!count.is_null()) live.find("spec")->set("replicas", count);
+    return;
+  }
   live.erase("status");
+  Value kept = wanted;
+  move_foreign_fields(live, kept);
   if (!is_known(object_shape(live.text_at("apiVersion"), live.text_at("kind")))) {
     strip_unmentioned(live, wanted);
     return;
@@ -369,18 +324,6 @@ void strip_server_fields(Value& live, const Value& wanted) {
     if (!wanted.is_null() && choice.type == kind && member_at(wanted, choice.path) == nullptr) erase_at(live, choice.path);
   }
   if (kind == "Service") strip_node_ports(live, wanted);
-}
-
-std::vector<ComparedObject> made_for(const std::vector<ClusterName>& clusters, const std::vector<ComparedObject>& live,
-                                     const std::vector<ComparedObject>& wanted) {
-  ClusterSet names;
-  for (const ClusterName& cluster : clusters) names.emplace(cluster.kind, cluster.name, cluster.namespace_);
-  SetClaims claims = claims_of_sets(live);
-  claims.merge(claims_of_sets(wanted));
-  const auto is_wanted = [&](const ComparedObject& object) { return !is_derived(object, claims) && is_made_for(names, object); };
-  std::vector<ComparedObject> out;
-  std::copy_if(live.begin(), live.end(), std::back_inserter(out), is_wanted);
-  return out;
 }
 
 }  // namespace pvg

@@ -35,9 +35,4 @@ struct ClusterName {
 // is empty if they do not.
 [[nodiscard]] ClusterName cluster_of(const ComparedObject& object);
 
-// The live objects that were made for one of the clusters, by their owner or their labels, without those that controllers made:
-// pods, claims of claim templates and the like. `wanted` has sets that may be missing just now, while their claims are there.
-[[nodiscard]] std::vector<ComparedObject> made_for(const std::vector<ClusterName>& clusters, const std::vector<ComparedObject>& live,
-                                                   const std::vector<ComparedObject>& wanted);
-
 }  // namespace pvg

@@ -5,6 +5,7 @@
 
 #include "compare/live_objects.h"
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 #include "compare/server_defaults.h"
 #include "execution/conditions.h"
 #include "execution/writes.h"
@@ -27,6 +28,8 @@ Outcome writing(Write request, bool repeats = false) {
 Write deletion(const Value& live, std::string_view propagation = "Background") {
   return {Write::Verb::remove, live, Value::map({{"propagationPolicy", propagation}})};
 }
+
+Outcome foreign_object(const ObjectRef& object) { return {Verdict::outdated, object.title() + " belongs to another application"}; }
 
 bool is_unready(const Value& pod) { return !pod.is_null() && !is_being_deleted(pod) && !is_pod_ready(pod); }
 
@@ -51,6 +54,7 @@ class ActionRun {
         if (live.text_at("kind") == name.kind && metadata_text(live, "name") == name.name) request.live = live;
       }
       if (is_being_deleted(request.live)) return wait_for(name, "is still being deleted");
+      if (has_our_marks(manifest) && is_foreign(request.live)) return foreign_object(name);
       // A plan applies these kinds only to create them. An update has other preconditions, and can involve immutable fields.
       const bool is_created = name.kind == "Service" || is_workload(named_object(name));
       if (is_created && !request.live.is_null() && !difference_of(request.live, manifest).is_null()) {
@@ -74,6 +78,9 @@ class ActionRun {
     if (one.labels.empty()) return {Verdict::outdated, "The deletion has neither a name nor labels"};
     Outcome out;
     for (const Value& live : cluster_.list(target_, one.labels)) {
+      const std::string_view name = metadata_text(live, "name");
+      const Value prefix = name.substr(0, name.rfind('-') + 1);
+      if (!one.name_prefixes.is_null() && (ordinal_of(name) < 0 || std::ranges::count(items(one.name_prefixes), prefix) == 0)) continue;
       if (!is_being_deleted(live)) return guarded(writing(deletion(live), true));
       out = wait_for(reference_of(live), "still exists");
     }
@@ -170,10 +177,19 @@ class ActionRun {
   Outcome read_pods() {
     Outcome out = read() ? check_observed(object_) : missing_object(target_);
     if (is_met(out)) pods_ = cluster_.pods(target_, desired_replicas(object_));
+    // A pod without a revision was not created by a StatefulSet.
+    for (Value& pod : pods_) {
+      if (at(pod, {"metadata", "labels", "controller-revision-hash"}).is_null()) pod = {};
+    }
     return out;
   }
 
+  [[nodiscard]] bool is_foreign(const Value& live) const {
+    return action_.preconditions.is_owned && !live.is_null() && !has_our_marks(live);
+  }
+
   Outcome guarded(Outcome intended) {
+    if (is_foreign(object_)) return foreign_object(target_);
     Outcome unmet = check_preconditions(action_, object_, cluster_, policy_);
     return is_met(unmet) ? std::move(intended) : std::move(unmet);
   }
@@ -199,11 +215,11 @@ class ActionRun {
     if (metadata_text(manifest, "namespace").empty()) tree.find("metadata")->erase("namespace");
     if (filled_differences(current, desired).empty()) return {};
     tree.find("metadata")->erase("finalizers");
-    return merge_patch(tree, with_kept_metadata(live, manifest));
+    return merge_patch(tree, with_kept_fields(live, manifest));
   }
 
   Outcome remove(std::string_view propagation, const op::Delete& options) {
-    if (!read()) return {};
+    if (!read() || (is_foreign(object_) && !target_.has_pods())) return {};
     target_.uid = metadata_text(object_, "uid");
     if (is_being_deleted(object_) && !options.force) return options.waits ? guarded(wait_for(target_, "still exists")) : Outcome();
     Write request = deletion(object_, propagation);

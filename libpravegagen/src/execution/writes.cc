@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "compare/foreign_fields.h"
 #include "model/checksum.h"
 #include "program/metadata.h"
 #include "value/json_writer.h"
@@ -38,11 +39,18 @@ Value with_preconditions(const Value& live, Value body, bool is_exclusive) {
   return body;
 }
 
-Value with_kept_metadata(const Value& live, Value manifest) {
+Value with_kept_fields(Value live, Value manifest) {
+  move_foreign_fields(live, manifest);
   if (const Value& size = at(live, {"metadata", "annotations", kResizingAnnotation}); !size.is_null()) {
     Value annotations = members(at(manifest, {"metadata", "annotations"}));
     annotations.set(kResizingAnnotation, size);
     manifest.find("metadata")->set("annotations", std::move(annotations));
+  }
+  // An admission webhook commonly sets this immutable field when a Service is created.
+  const Value& balancer_class = at(live, {"spec", "loadBalancerClass"});
+  if (!balancer_class.is_null() && at(manifest, "spec").text_at("type") == "LoadBalancer" &&
+      at(manifest, {"spec", "loadBalancerClass"}).is_null()) {
+    manifest.find("spec")->set("loadBalancerClass", balancer_class);
   }
   Value::List finalizers = items(at(live, {"metadata", "finalizers"}));
   for (const Value& own : items(at(manifest, {"metadata", "finalizers"}))) {

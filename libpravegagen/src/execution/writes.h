@@ -15,8 +15,8 @@ namespace pvg {
 // Adds the UID to a patch or manifest, so that the write fails if the object has been replaced. With `is_exclusive`, it also adds the
 // resourceVersion, so that the write fails if the object has changed since it was read.
 [[nodiscard]] Value with_preconditions(const Value& live, Value body, bool is_exclusive);
-// Adds the metadata that an update keeps to a manifest: the finalizers of other controllers, and the record of an unfinished resize.
-[[nodiscard]] Value with_kept_metadata(const Value& live, Value manifest);
+// Adds the fields that an update keeps to a manifest: those of other programs, and the record of an unfinished resize.
+[[nodiscard]] Value with_kept_fields(Value live, Value manifest);
 // Returns a digest of the fields that a manifest determines, other than annotations.
 [[nodiscard]] std::string content_digest(const Value& live);
 

@@ -23,7 +23,10 @@ class ActionFields {
 
   void describe(op::Apply& one) { name("apply").describe(one.manifests); }
   void describe(op::Change& one) { name("change").describe(one.manifests); }
-  void describe(op::Delete& one) { name("delete").field("labels", one.labels).flag("wait", one.waits, true).flag("force", one.force); }
+  void describe(op::Delete& one) {
+    name("delete").field("labels", one.labels).flag("wait", one.waits, true).flag("force", one.force);
+    field("namePrefixes", one.name_prefixes);
+  }
   void describe(op::Orphan& /*one*/) { name("orphan"); }
   void describe(op::Scale& one) { name("scale").field("replicas", one.replicas); }
   void describe(op::Patch& one) {
@@ -81,7 +84,7 @@ class ActionFields {
     nested("removedPod", one.removed_pod);
     nested("drainedPod", one.drained_pod);
     nested("unfinishedUpgrade", one.unfinished_upgrade);
-    field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run);
+    field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run).flag("owned", one.is_owned);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

@@ -64,6 +64,7 @@ struct Delete {
   Value labels = {};  // They select the objects if the action names none.
   bool waits = true;
   bool force = false;
+  Value name_prefixes = {};  // If this list is set, a selected object must also have one of these names, followed by an ordinal.
 };
 struct Orphan {};
 struct Scale {
@@ -151,6 +152,9 @@ struct Preconditions {
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.
   std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.
+  // The object must have our marks (compare/ownership.h), unless its manifest has none. Otherwise, the plan is outdated, but the deletion
+  // of an object without pods is merely skipped.
+  bool is_owned = false;
 };
 
 struct Action {

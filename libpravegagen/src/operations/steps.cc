@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "compare/workload_change.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -106,7 +107,10 @@ Action delete_pod(const ComparedObject& set, std::int64_t ordinal, bool force) {
 }
 
 Action remove_claims(const ComparedObject& set, const Value& labels) {
-  Action out = action_on("Delete any remaining PVCs of", set, ", such as those left by a scale-down", op::Delete{labels});
+  Value::List prefixes;
+  for (const std::string& claim : claim_templates(set)) prefixes.push_back(concat({claim, "-", set.name, "-"}));
+  Action out = action_on("Delete any remaining PVCs of", set, ", such as those left by a scale-down",
+                         op::Delete{.labels = labels, .name_prefixes = std::move(prefixes)});
   out.object = {"v1", "PersistentVolumeClaim", set.namespace_};
   return out;
 }

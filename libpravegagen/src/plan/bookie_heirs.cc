@@ -11,14 +11,18 @@
 #include "change/comparison.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "plan/server_settings.h"
 #include "program/kinds.h"
+#include "text/trim.h"
 
 namespace pvg {
 
 namespace {
 
 constexpr std::string_view kClusterLabel = "bookkeeper_cluster";
+constexpr std::string_view kReplacedBy = "pravegagen.io/replaced-by";
 
 // Returns nullopt if a ConfigMap that can set the path of the ledgers is not available.
 std::optional<effective::ServerConfig> ledgers_of(const ComparedObject& set, const ObjectIndex& objects, const LiveState& live) {
@@ -97,6 +101,39 @@ std::vector<ClusterName> replaced_bookies(const std::vector<ComparedObject>& bef
     out.push_back({std::string(kBookkeeperCluster.kind), cluster.first, cluster.second});
   }
   return out;
+}
+
+std::string rename_key(std::string_view cluster) { return concat({code_text(Code::resource_gone), "=BookkeeperCluster/", cluster}); }
+
+std::vector<BookiePool> other_pools(const std::vector<ComparedObject>& live, const std::vector<ComparedObject>& rendered,
+                                    const std::vector<std::string>& accepted) {
+  const Heirs heirs = heirs_of(live, rendered, LiveState(live));
+  std::vector<BookiePool> out;
+  for (const auto& [cluster, heir] : heirs) {
+    BookiePool& pool = out.emplace_back(BookiePool{{std::string(kBookkeeperCluster.kind), cluster.first, cluster.second}, heir});
+    const auto has_bookies = [&](const std::vector<ComparedObject>& objects, std::string_view name) {
+      const ClusterName wanted{pool.cluster.kind, pool.cluster.namespace_, std::string(name)};
+      return std::ranges::any_of(objects, [&](const ComparedObject& set) { return is_bookies(set) && cluster_of(set) == wanted; });
+    };
+    // The finding about a rename has the new name, which is unambiguous only until the new bookies exist.
+    pool.is_replaced = std::ranges::count(accepted, rename_key(cluster.second)) > 0 ||
+                       (heirs.size() == 1 && !has_bookies(live, heir) && std::ranges::count(accepted, rename_key(heir)) > 0);
+    for (const ComparedObject& set : live) {
+      if (is_bookies(set) && cluster_of(set) == pool.cluster && has_bookies(rendered, annotation_text(set.tree, kReplacedBy)))
+        pool.is_replaced = true;
+    }
+  }
+  return out;
+}
+
+void record_rename(const BookiePool& pool, const std::vector<ComparedObject>& before, Stages& stages) {
+  if (stages.stages.empty() || pool.replacement.empty()) return;
+  for (const ComparedObject& set : before) {
+    if (!is_bookies(set) || cluster_of(set) != pool.cluster || annotation_text(set.tree, kReplacedBy) == pool.replacement) continue;
+    std::vector<Action>& actions = stages.stages.front().actions;
+    actions.insert(actions.begin(), steps::annotate(concat({"Record that \"", pool.replacement, "\" replaces ", title_of(set)}), set,
+                                                    kReplacedBy, pool.replacement));
+  }
 }
 
 std::vector<ComparedObject> policies_of_move(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after,

@@ -211,6 +211,8 @@ class GroupPlanner {
     }
     WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
     what.pods = what.pods || is_held_for_repair(change);
+    if (const ComparedObject* live = what.recreate ? state_.live.find(*change.after) : nullptr)
+      note_foreign_fields(*live, *change.after, what, stage);
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
     if (is_stepwise && group.component != Component::bookie && changes_placement(*change.difference)) {

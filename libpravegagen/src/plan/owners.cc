@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 
 namespace pvg {
 
@@ -25,7 +26,7 @@ std::string_view find_origin(const std::vector<ComparedObject>& live, const std:
   const ObjectIndex index(rendered);
   std::string_view origin = "none";
   for (const ComparedObject& object : live) {
-    if (!is_workload(object)) continue;
+    if (!is_workload(object) || !(has_our_marks(object.tree) || has_resource_owner(object))) continue;
     const ComparedObject* same = index.find(object);
     if (same == nullptr) same = index.find({object.api_version, object.kind, {}, object.name, nullptr, {}});
     if (same == nullptr) continue;

@@ -43,7 +43,7 @@ struct ReferenceWalk {
     for (const Value& item : items(value)) walk(item);
     for (const Member& member : members(value)) {
       if (member.key == "metadata" || member.key == "status") continue;
-      if (member.key == "data" || member.key == "value") {
+      if (member.key == "data" || member.key == "value" || member.key == "args" || member.key == "command") {
         addresses(member.value);
         continue;
       }
@@ -63,6 +63,7 @@ struct ReferenceWalk {
   // A host is SERVICE or POD.SERVICE, optionally followed by the namespace and the cluster domain.
   void addresses(const Value& value) const {
     for (const Member& member : members(value)) addresses(member.value);
+    for (const Value& item : items(value)) addresses(item);
     if (!value.is_string()) return;
     const std::string_view text = value.string();
     for (std::size_t colon = text.find(':'); colon != std::string_view::npos; colon = text.find(':', colon + 1)) {

@@ -14,7 +14,7 @@ namespace pvg {
 [[nodiscard]] std::string reference_key(std::string_view kind, std::string_view namespace_, std::string_view name);
 
 // Calls `visit` with the reference_key of each object that `user` references. A Service is also referenced by a HOST:PORT address in a
-// ConfigMap or an environment variable.
+// ConfigMap, an environment variable or a command.
 void for_each_reference(const ComparedObject& user, const std::function<void(const std::string&)>& visit);
 
 struct KeptObject {

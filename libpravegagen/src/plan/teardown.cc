@@ -7,13 +7,14 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
-#include "compare/own_job.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
-#include "model/placement.h"
-#include "model/scripts.h"
-#include "model/shell_template.h"
 #include "operations/guard_permits.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/conflicts.h"
+#include "plan/teardown_checks.h"
+#include "plan/teardown_jobs.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
@@ -22,18 +23,6 @@ namespace pvg {
 
 namespace {
 
-// zkCli.sh logs to the same stream, in lines with brackets too, and can end well without an answer.
-std::string script(const ClusterMetadata& metadata) {
-  constexpr std::string_view kScript =
-#include "shell/remove-metadata.sh.inc"
-      ;
-  const std::string node = "/pravega/" + metadata.cluster;
-  const std::string ledgers = metadata.ledgers.empty() ? node + "/bookkeeper/ledgers" : metadata.ledgers;
-  return shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)},
-                                {"__LEDGERS__", scripts::quoted(ledgers)},
-                                {"__SERVERS__", scripts::quoted(metadata.servers)}});
-}
-
 std::string size_of(const ComparedObject& object, std::string_view path) {
   const Value* size = member_at(object.tree, path);
   return size != nullptr && size->is_string() ? size->string() : "size unknown";
@@ -41,7 +30,8 @@ std::string size_of(const ComparedObject& object, std::string_view path) {
 
 class TeardownPlanner {
  public:
-  explicit TeardownPlanner(const TeardownInput& input) : input_(input) {}
+  TeardownPlanner(const TeardownInput& input, const Ownership& ownership, Stages checked)
+      : input_(input), ownership_(ownership), out_(std::move(checked)) {}
 
   Stages plan() {
     for (const ClusterMetadata& metadata : input_.metadata) add_name(metadata.cluster);
@@ -50,6 +40,7 @@ class TeardownPlanner {
         if (is_workload(object)) add_name(metadata_text(object.node->origin->root, "name"));
       }
     }
+    if (input_.delete_data) check_other_clusters();
     stop({Component::segment_store, Component::controller}, "Stop the segment stores and controllers; clients can no longer connect");
     stop({Component::bookie}, "Stop the bookies");
     if (input_.delete_data) remove_metadata();
@@ -98,9 +89,30 @@ class TeardownPlanner {
     if (!stage.actions.empty()) out_.stages.push_back(std::move(stage));
   }
 
+  // Only ZooKeeper itself knows the clusters of other namespaces.
+  void check_other_clusters() {
+    for (const ComparedObject& ensemble : input_.objects) {
+      if (!is_workload(ensemble) || ensemble.node->component != Component::zookeeper) continue;
+      const ComparedObject job = other_clusters_job(ensemble, input_);
+      const ComparedObject* live = input_.live == nullptr ? nullptr : ObjectIndex(*input_.live).find(ensemble);
+      const bool is_down = input_.live != nullptr && (live == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) == 0);
+      if (is_down) out_.notes.push_back(title_of(ensemble) + " is not running, so its users in other namespaces cannot be found.");
+      if (is_down || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) {
+        failed_checks_.push_back(steps::remove(job));
+        continue;
+      }
+      Stage& stage = out_.stages.emplace_back();
+      stage.title = "Check that no other cluster uses ZooKeeper \"" + ensemble.name + "\"";
+      stage.component = component_text(Component::zookeeper);
+      stage.actions.push_back(steps::skip_if_gone(ensemble, "its users then cannot be found"));
+      steps::run_job(job, "lists the clusters under /pravega", std::chrono::minutes(30), stage.actions);
+      stage.actions.push_back(steps::remove(job));
+    }
+  }
+
   void remove_metadata() {
     for (const ClusterMetadata& metadata : input_.metadata) {
-      const ComparedObject job = metadata_job(metadata);
+      const ComparedObject job = metadata_job(metadata, input_.platform);
       Stage stage;
       stage.title = "Delete the metadata of \"" + metadata.cluster + "\" from ZooKeeper";
       stage.component = component_text(Component::zookeeper);
@@ -127,6 +139,7 @@ class TeardownPlanner {
   void remove_others() {
     Stage stage;
     stage.title = "Delete the remaining objects that store no data";
+    stage.actions = std::move(failed_checks_);
     for (auto object = input_.objects.rbegin(); object != input_.objects.rend(); ++object) {
       if (is_workload(*object) || is_data(*object) || goes_with_workload(*object)) continue;
       stage.actions.push_back(steps::remove(*object));
@@ -139,7 +152,8 @@ class TeardownPlanner {
     stage.title = "Delete the volumes and, unless their reclaim policy is Retain, their data";
     stage.risk = Risk::data_loss;
     for (const ComparedObject& object : input_.objects) {
-      if (object.kind == "StatefulSet") add_claims(object, stage);
+      if (object.kind == "StatefulSet" && input_.live == nullptr) add_claims(object, stage);
+      if (object.kind == "StatefulSet" && input_.live != nullptr) add_live_claims(object, stage);
       if (object.kind == "PersistentVolumeClaim") add(steps::remove(object), size_of(object, "spec.resources.requests.storage"), stage);
     }
     for (const ComparedObject& object : input_.objects) {
@@ -203,6 +217,19 @@ class TeardownPlanner {
     stage.actions.push_back(std::move(action));
   }
 
+  void add_live_claims(const ComparedObject& set, Stage& stage) {
+    for (const ComparedObject& claim : *input_.live) {
+      const ComparedObject* owner = claim.kind == "PersistentVolumeClaim" ? ownership_.set_of(claim) : nullptr;
+      if (owner == nullptr || object_key(*owner) != object_key(set)) continue;
+      if (ownership_.of(claim) != Relation::member) {
+        if (input_.delete_data) out_.notes.push_back(unproven_note(claim));
+        continue;
+      }
+      add(steps::remove_claim(set, ordinal_of(claim.name), claim.name), size_of(claim, "spec.resources.requests.storage"), stage);
+      stage.actions.back().object.uid = metadata_text(claim.tree, "uid");
+    }
+  }
+
   void add_claims(const ComparedObject& set, Stage& stage) {
     const Value* templates = member_at(set.tree, "spec.volumeClaimTemplates");
     if (templates == nullptr || !templates->is_list() || templates->empty()) return;
@@ -213,6 +240,7 @@ class TeardownPlanner {
         const std::string name =
             std::string(claim.find("metadata")->text_at("name")) + "-" + names::pod(set.name, static_cast<std::int32_t>(i));
         add(steps::remove_claim(set, i, name), text, stage);
+        stage.actions.back().preconditions.is_owned = true;
       }
     }
     const Value* selector = member_at(set.tree, "spec.selector.matchLabels");
@@ -221,31 +249,27 @@ class TeardownPlanner {
   }
 
   const TeardownInput& input_;
+  const Ownership& ownership_;
   Stages out_;
+  std::vector<Action> failed_checks_;  // They delete the Jobs that can have stopped a previous teardown.
 };
 
 }  // namespace
 
-ComparedObject metadata_job(const ClusterMetadata& metadata) {
-  const Value amounts = Value::map({{"cpu", "500m"}, {"memory", "512Mi"}});
-  Value container = Value::map({{"command", Value::list({"bash", "-c", script(metadata)})},
-                                {"image", metadata.image},
-                                {"imagePullPolicy", metadata.pull_policy},
-                                {"name", "metadata"},
-                                {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
-  ComparedObject job = own_job(*metadata.neighbour, {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, JobRole::client,
-                                                     std::move(container), Value::map({{"backoffLimit", std::int32_t{3}}})});
-  add_job_metadata(metadata.job_metadata, JobRole::client, *member_at(job.tree, "spec.template"));
-  // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
-  Value& pod = *member_at(job.tree, "spec.template.spec");
-  if (at(pod, "securityContext").empty() && !metadata.pod_security.is_null()) pod.set("securityContext", metadata.pod_security);
-  Value& context = placement::object_at(pod.find("containers")->items().front(), "securityContext");
-  context.erase("privileged");
-  context.set("allowPrivilegeEscalation", false);
-  context.set("capabilities", Value::map({{"drop", Value::list({"ALL"})}}));
-  return job;
+Stages teardown(TeardownInput input) {
+  const std::vector<ComparedObject> rendered = input.objects;
+  const std::vector<ComparedObject> none;
+  const std::vector<ComparedObject>& live = input.live == nullptr ? none : *input.live;
+  const Ownership ownership(rendered, live);
+  Stages out = check_teardown(input, ownership);
+  if (out.blockers.empty()) out = TeardownPlanner(input, ownership, std::move(out)).plan();
+  std::vector<ComparedObject> foreign;
+  for (const ComparedObject& object : live) {
+    if (ownership.of(object) == Relation::foreign) foreign.push_back(object);
+  }
+  protect_foreign_objects(foreign, rendered, live, out);
+  if (!out.blockers.empty()) out.stages.clear();
+  return out;
 }
-
-Stages teardown(const TeardownInput& input) { return TeardownPlanner(input).plan(); }
 
 }  // namespace pvg

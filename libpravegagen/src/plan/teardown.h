@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "model/platform.h"
 #include "operations/stages.h"
 
 namespace pvg {
@@ -16,26 +17,23 @@ namespace pvg {
 struct ClusterMetadata {
   std::string cluster;  // the node is /pravega/<cluster>
   std::string namespace_;
-  std::string servers;  // "zk-client:2181", with commas between several
-  std::string image;    // one of ZooKeeper with zkCli.sh
-  std::string pull_policy;
-  Value pod_security;               // of a pod without volumes; null: none
+  std::string servers;              // "zk-client:2181", with commas between several
+  std::string image;                // one of ZooKeeper with zkCli.sh
   std::string storage;              // where its long-term data is when that is no object of the input: "the bucket events"; else empty
   const ComparedObject* ensemble;   // the set of its ZooKeeper, where that goes too; else null
   const ComparedObject* neighbour;  // The workload in this namespace from which the Job inherits its pod settings. Never null.
   std::string ledgers = {};         // the node of its bookies, where an option names it and they go too
-  Value job_metadata = {};          // See Platform::job_metadata.
 };
 
 struct TeardownInput {
   std::vector<ComparedObject> objects;  // rendered, in the order of their application
   std::vector<ClusterMetadata> metadata;
   bool delete_data = false;
+  const std::vector<ComparedObject>* live = nullptr;  // Without live objects, only the steps themselves check the ownership.
+  std::vector<std::string> accepted;                  // The values of --accept.
+  const Platform& platform;
 };
 
-[[nodiscard]] Stages teardown(const TeardownInput& input);
-
-// The Job that takes a cluster's metadata out of ZooKeeper. It fails while a bookie of the cluster is still registered.
-[[nodiscard]] ComparedObject metadata_job(const ClusterMetadata& metadata);
+[[nodiscard]] Stages teardown(TeardownInput input);
 
 }  // namespace pvg

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "compare/foreign_fields.h"
 #include "compare/object_shapes.h"
 #include "graph/images.h"
 #include "operations/steps.h"
@@ -72,6 +73,15 @@ std::string next_claim(const ComparedObject& set, std::int64_t replicas, const L
   const std::vector<std::string> templates = claim_templates(set);
   if (templates.empty() || !live.has_claim(set, templates.front(), 0)) return {};
   return concat({templates.front(), "-", set.name, "-", std::to_string(live.pods_with_claims(set, replicas))});
+}
+
+void note_foreign_fields(const ComparedObject& live, const ComparedObject& rendered, WorkloadChange& what, Stage& stage) {
+  Value own = live.tree;
+  Value merged = rendered.tree;
+  move_foreign_fields(own, merged);
+  if (merged == rendered.tree) return;
+  stage.notes.push_back("The new " + title_of(live) + " does not have the fields that other programs have added to the old one.");
+  what.pods = what.pods || !(at(merged, {"spec", "template"}) == at(rendered.tree, {"spec", "template"}));
 }
 
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage) {

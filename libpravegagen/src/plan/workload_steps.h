@@ -25,6 +25,8 @@ inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs
 // Returns the PVC that reveals a scale-up by another program, even one that was reverted. It is empty without live PVCs.
 [[nodiscard]] std::string next_claim(const ComparedObject& set, std::int64_t replicas, const LiveState& live);
 
+// A recreated workload loses the fields of other programs. If they are in the pod template, the change replaces the pods.
+void note_foreign_fields(const ComparedObject& live, const ComparedObject& rendered, WorkloadChange& what, Stage& stage);
 void add_notes(const WorkloadChange& what, bool has_way_back, Stage& stage);
 void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // The pods stay; where the new selector asks for other labels, they get them, so that the new set takes them over.

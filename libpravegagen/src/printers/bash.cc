@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 #include "model/scripts.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -25,6 +26,12 @@ std::string quoted_words(Words words) {
 }
 
 std::string_view boolean_word(bool value) { return value ? "true" : "false"; }
+
+std::string selection_words(const ObjectRef& kind, const op::Delete& deletion) {
+  std::string out = quoted_words({lower_case(kind.kind), selector_text(deletion.labels)});
+  for (const Value& prefix : items(deletion.name_prefixes)) out += quoted_words({prefix.string()});
+  return out;
+}
 
 class ActionText {
  public:
@@ -49,9 +56,12 @@ class ActionText {
   void poll(std::string_view step, Words words) { run(concat({call("poll"), " ", call(step, words)})); }
   void show(Words words) { summary_ = kubectl(object_.namespace_, words); }
 
+  [[nodiscard]] bool skips_foreign() const { return action_.preconditions.is_owned && action_.is<op::Delete>() && !object_.has_pods(); }
+
   // The checks have the same order as in the executor.
   void define_preconditions(std::vector<std::string> checks = {}) {
     const Preconditions& required = action_.preconditions;
+    if (required.is_owned && !object_.name.empty() && !skips_foreign()) checks.push_back(call("require_ours", {name_}));
     if (!required.dry_run.is_null()) checks.push_back(call("dry_run", {json_without_variables(required.dry_run)}));
     if (!required.replicas.empty()) checks.push_back(call("has_replicas", {name_}));
     for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
@@ -82,13 +92,16 @@ class ActionText {
   void print(const op::Apply& one) {
     std::vector<std::string> checks;
     std::string step = call("apply_objects");
+    std::string owned;
     for (const Value& manifest : one.manifests.objects) {
       const std::string name = name_of(reference_of(manifest));
       const Value& replicas = at(manifest, {"spec", "replicas"});
       step += quoted_words({name});
+      if (action_.preconditions.is_owned && has_our_marks(manifest)) owned += quoted_words({name});
       if (manifest.text_at("kind") == "StatefulSet" && !replicas.is_null())
         checks.push_back(call("has_at_most", {name, compact_json(replicas)}));
     }
+    if (!owned.empty()) checks.push_back(call("require_ours") + owned);
     define_preconditions(std::move(checks));
     with_manifests(one.manifests, step);
   }
@@ -109,7 +122,8 @@ class ActionText {
   // A resumed script must also delete the Jobs and other objects that its previous run created, so it ignores their planned UID.
   void delete_object(std::string_view policy, bool waits) {
     const bool has_data = object_.kind == "PersistentVolumeClaim" || object_.kind == "StatefulSet";
-    guarded("delete_object", {name_, object_.api_path("@"), has_data ? object_.uid : "", policy, boolean_word(waits)});
+    guarded(skips_foreign() ? "delete_if_ours" : "delete_object",
+            {name_, object_.api_path("@"), has_data ? object_.uid : "", policy, boolean_word(waits)});
     show({"delete", name_});
     if (policy != "Background") summary_ += " --cascade=" + lower_case(policy);
     summary_ += waits ? " --ignore-not-found" : " --ignore-not-found --wait=false";
@@ -118,8 +132,9 @@ class ActionText {
   void print(const op::Delete& one) {
     if (object_.name.empty()) {
       define_preconditions();
-      run(call("delete_selected", {lower_case(object_.kind), object_.api_path("@"), selector_text(one.labels)}));
-      show({"delete", lower_case(object_.kind), "-l", selector_text(one.labels)});
+      run(call("delete_selected", {object_.api_path("@")}) + selection_words(object_, one));
+      // No kubectl command deletes by both labels and a name pattern.
+      show({one.name_prefixes.is_null() ? "delete" : "get", lower_case(object_.kind), "-l", selector_text(one.labels)});
       return;
     }
     delete_object(object_.has_pods() ? "Foreground" : "Background", one.waits);
@@ -241,6 +256,13 @@ std::string json_without_variables(const Value& value) {
 }
 
 std::string Printer::command(const Action& action) { return ActionText(action, called_).command(); }
+
+std::string deleted_claims(const Action& action) {
+  const auto* deletion = std::get_if<op::Delete>(&action.operation);
+  if (deletion == nullptr || action.object.kind != "PersistentVolumeClaim") return {};
+  if (!action.object.name.empty()) return concat({"echo", quoted_words({name_of(action.object)}), "\n"});
+  return concat({"ns=", scripts::quoted(action.object.namespace_), " list_selected", selection_words(action.object, *deletion), "\n"});
+}
 
 std::string Printer::command(const Expected& expected) {
   if (called_.find("expect_state") == std::string::npos) called_ += "expect_state ";

@@ -30,6 +30,9 @@ class Printer {
   std::string called_;
 };
 
+// Returns a line that prints the PVCs that the action deletes, or an empty string. It needs the functions of the action's command.
+[[nodiscard]] std::string deleted_claims(const Action& action);
+
 // Returns the plain kubectl command that shows a reader what the action does. It is empty for an action with manifests.
 [[nodiscard]] std::string summary(const Action& action);
 

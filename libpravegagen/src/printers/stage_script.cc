@@ -86,6 +86,12 @@ std::string stages_script(const Stages& stages, std::string_view purpose) {
   for (const std::string& note : stages.notes) notes += "# Note: " + printable(note) + "\n";
   std::string shown_notes;
   for (const std::string& note : stages.notes) shown_notes += "say " + scripts::quoted("Note: " + printable(note)) + "\n";
+  std::string claims;
+  for (const Stage& stage : stages.stages) {
+    for (const Action& action : stage.actions) claims += stage.risk == Risk::data_loss ? bash::deleted_claims(action) : "";
+  }
+  if (!claims.empty())
+    shown_notes += "say 'This plan deletes these PVCs if they belong to the cluster:'\n{\n" + claims + "} | sort -u >&2\n";
   std::string titles;
   std::string functions = "look() {\n:\n" + shown_notes + printer.expectations() + "}\n";
   std::string last_loss = "0";

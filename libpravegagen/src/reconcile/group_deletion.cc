@@ -13,6 +13,17 @@ namespace pvg::reconcile {
 
 namespace {
 
+NextStep blocked_deletion(const Blocker& blocker) {
+  const std::string fact = concat({blocker.object, ": ", blocker.message});
+  if (blocker.code != Code::still_used) return blocked_step("Conflict", fact);
+  return blocked_step(
+      "DeletionBlocked",
+      concat({fact,
+              ". Delete them too, for example with pravegagen.io/delete-data; or keep all data by removing that annotation and "
+              "reclaimPolicy; or set pravegagen.io/accept=",
+              blocker.name()}));
+}
+
 // Returns nothing when the teardown is complete.
 std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string>& titles) {
   collect_inputs(pass);
@@ -26,9 +37,11 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
   if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
   pass.live = std::move(snapshot.objects);
   execution::Execution plan(at(pass.progress, "execution"));
-  const std::string target = "delete " + join(titles, ",");
+  const std::vector<std::string> accepted = annotation_values(pass.group, "accept");
+  const std::string target = concat({"delete ", join(titles, ","), join(accepted, ",")});
   if (pass.progress.text_at("target") != target || plan.tasks().empty()) {
-    TeardownInput input{rendered, cluster_metadata(run, rendered), true};
+    std::vector<ComparedObject> live = pass.live;
+    TeardownInput input{rendered, cluster_metadata(run, rendered), true, &live, accepted, run.platform};
     const auto is_kept = [&](const ComparedObject& object) {
       return std::ranges::count(titles, resource_title(object.node->origin->root)) == 0;
     };
@@ -52,7 +65,15 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
                   " cannot be deleted. Set pravegagen.io/delete-data on the ZookeeperCluster to delete all of its data, or remove that "
                   "annotation to keep all data"}));
     }
-    plan.start(teardown(input));
+    // A PravegaCluster that uses the deleted servers is being deleted too, so it does not count as a user. Bookies that keep their PVCs do.
+    const ObjectIndex of_group(rendered);
+    std::erase_if(live, [&](const ComparedObject& object) {
+      const ComparedObject* same = of_group.find(object);
+      return same != nullptr && is_kept(*same) && cluster_of(*same).kind == "PravegaCluster";
+    });
+    const Stages stages = teardown(std::move(input));
+    if (!stages.blockers.empty()) return blocked_deletion(stages.blockers.front());
+    plan.start(stages);
   }
   execution::Outcome last;
   std::optional<NextStep> out = continue_plan(plan, observation_of(pass), last);

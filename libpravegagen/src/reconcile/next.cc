@@ -140,7 +140,7 @@ class Stepper {
       }
     }
     const bool has_restart = has_requests() || has_marked_workload();
-    PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), input_.run, diagnostics_);
+    PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), options, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
     reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, progress_);

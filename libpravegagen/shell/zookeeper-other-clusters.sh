@@ -1,0 +1,13 @@
+# shellcheck shell=bash
+output=$(timeout 600 zkCli.sh -server __SERVERS__ ls /pravega 2>&1)
+if grep -qxF 'Node does not exist: /pravega' <<<"$output"; then exit 0; fi
+if ! list=$(grep -x '\[.*\]' <<<"$output"); then
+    echo "$output"
+    echo 'PVG1917: nothing was deleted, because the clusters that use this ensemble cannot be listed.'
+elif others=$(tr -d '[] ' <<<"$list" | tr ',' '\n' | grep -vxF -e __CLUSTERS__); then
+    echo "PVG1917: nothing was deleted, because this ensemble has the metadata of other clusters: ${others//$'\n'/, }"
+else
+    exit 0
+fi
+echo 'To delete the ensemble anyway, accept' __FINDING__
+exit 1

@@ -1,0 +1,266 @@
+#include "compare/ownership.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+#include "compare/object_shapes.h"
+#include "compare/workload_change.h"
+#include "effective/server_config.h"
+#include "program/metadata.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+// The names that any release generates from the name of a custom resource. Never remove a row, because old clusters still have the object.
+struct GeneratedNames {
+  std::string_view cluster_kind;
+  std::string_view kinds;
+  std::string_view suffixes;
+};
+
+constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
+    {"ZookeeperCluster", "StatefulSet PodDisruptionBudget NetworkPolicy PodMonitor", ""},
+    {"ZookeeperCluster", "Service", "-client -headless -admin-server"},
+    {"ZookeeperCluster", "ConfigMap", "-configmap -zookeeper-dashboard"},
+    {"ZookeeperCluster", "ServiceAccount PrometheusRule", "-zookeeper"},
+    {"BookkeeperCluster", "StatefulSet PodDisruptionBudget NetworkPolicy PodMonitor ServiceAccount PrometheusRule", "-bookie"},
+    {"BookkeeperCluster", "Service", "-bookie-headless"},
+    {"BookkeeperCluster", "ConfigMap", "-bookie -bookie-topology -bookie-dashboard"},
+    {"PravegaCluster", "Deployment", "-pravega-controller"},
+    {"PravegaCluster", "ServiceAccount HorizontalPodAutoscaler PodMonitor", "-pravega-controller -pravega-segment-store"},
+    {"PravegaCluster", "Role RoleBinding ClusterRole ClusterRoleBinding", "-pravega-segment-store"},
+    {"PravegaCluster", "PodDisruptionBudget NetworkPolicy", "-pravega-controller -segmentstore"},
+    {"PravegaCluster", "Service",
+     "-pravega-controller -pravega-controller-external -pravega-controller-headless -pravega-segmentstore-headless"},
+    {"PravegaCluster", "ConfigMap",
+     "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-dashboard"},
+    {"PravegaCluster", "Secret", "-pravega-secrets"},
+    {"PravegaCluster", "PrometheusRule", "-pravega"},
+    {"PravegaCluster", "PersistentVolumeClaim PersistentVolume", "-tier2"},
+});
+
+const Value& own_labels(const Value& object) { return at(object, {"metadata", "labels"}); }
+const Value& match_labels(const Value& object) { return at(object, {"spec", "selector", "matchLabels"}); }
+
+// In operator mode, a PodDisruptionBudget has only its selector.
+std::string_view label_or_selector(const Value& object, std::string_view key) {
+  const std::string_view label = own_labels(object).text_at(key);
+  return label.empty() ? match_labels(object).text_at(key) : label;
+}
+
+// bookkeeper-operator gives its ConfigMap no labels.
+bool is_bookie_settings(const Value& object) {
+  return !at(object, "data").text_at("ZK_URL").empty() && !at(object, "data").text_at("BOOKIE_MEM_OPTS").empty();
+}
+
+const Value* resource_controller(const Value& object) {
+  for (const Value& owner : items(at(object, {"metadata", "ownerReferences"}))) {
+    if (at(owner, "controller") == Value(true) && api_group(owner.text_at("apiVersion")).ends_with(".pravega.io")) return &owner;
+  }
+  return nullptr;
+}
+
+// Argo CD can overwrite the label app.kubernetes.io/instance, so that label comes last.
+ClusterName marked_cluster(const ComparedObject& live) {
+  const auto named = [&](std::string_view kind, std::string_view name) {
+    return ClusterName{std::string(kind), live.namespace_, std::string(name)};
+  };
+  const Value& tree = live.tree;
+  if (const Value* owner = resource_controller(tree)) return named(owner->text_at("kind"), owner->text_at("name"));
+  if (const auto name = label_or_selector(tree, "pravega_cluster"); !name.empty()) return named("PravegaCluster", name);
+  if (const auto name = label_or_selector(tree, "bookkeeper_cluster"); !name.empty()) return named("BookkeeperCluster", name);
+  if (is_bookie_settings(tree)) return named("BookkeeperCluster", live.name.substr(0, live.name.rfind("-bookie")));
+  const ClusterName cluster = cluster_of(live);
+  const std::string_view app = own_labels(tree).text_at("app");
+  const bool is_zookeeper = cluster.kind.empty() || cluster.kind == "ZookeeperCluster";
+  return is_zookeeper && !app.empty() && app == own_labels(tree).text_at("release") ? named("ZookeeperCluster", app) : cluster;
+}
+
+bool has_no_namespace(const ComparedObject& object) { return object.kind == "PersistentVolume" || object.kind.starts_with("ClusterRole"); }
+
+// The name of a cluster-scoped object joins a namespace and a resource name, so two namespaces can produce the same name.
+std::string_view namespace_of_user(const Value& object) {
+  const Value::List& subjects = items(at(object, "subjects"));
+  return (subjects.empty() ? at(object, {"spec", "claimRef"}) : subjects.front()).text_at("namespace");
+}
+
+// The input determines part of these names, so the content must confirm them.
+bool has_variable_name(const ComparedObject& object, std::string_view suffix) {
+  const Value& selector = match_labels(object.tree);
+  if (object.kind == "StatefulSet") {
+    return effective::server_container(object.tree) != nullptr && (selector.text_at("component") == "pravega-segmentstore" ||
+                                                                   suffix == concat({"-bookie-", selector.text_at("pravegagen.io/zone")}));
+  }
+  if (object.kind == "Service") return at(object.tree, {"spec", "selector"}).text_at("statefulset.kubernetes.io/pod-name") == object.name;
+  const std::vector<std::string_view> parts = split(suffix, '-');
+  return object.kind == "Job" && parts.size() == 4 && parts[1] == "size" && parts[3].size() == 8;
+}
+
+bool has_generated_name(const ComparedObject& object, const ClusterName& cluster) {
+  if (const Value& spec = at(object.tree, "spec"); object.kind == "Certificate") {
+    const Value::List& hosts = items(at(spec, "dnsNames"));
+    return spec.text_at("secretName") == object.name && !hosts.empty() && hosts.front().is_string() &&
+           hosts.front().string().starts_with(cluster.name + "-");
+  }
+  for (const GeneratedNames& row : kGeneratedNames) {
+    if (row.cluster_kind != cluster.kind || std::ranges::count(split(row.kinds, ' '), object.kind) == 0) continue;
+    for (const std::string_view suffix : split(row.suffixes, ' ')) {
+      const std::string name = concat({cluster.name, suffix});
+      if (object.name == name || (object.kind == "NetworkPolicy" && object.name == name + "-moving")) return true;
+      if (has_no_namespace(object) && object.name.ends_with("-" + name)) return true;
+    }
+  }
+  return object.name.starts_with(cluster.name + "-") && has_variable_name(object, object.name.substr(cluster.name.size()));
+}
+
+// `kubectl expose` copies the labels and, by default, the name of its source. Unlike pravegagen, it gives the ports no meaningful names.
+bool is_from_kubectl_expose(const ComparedObject& object) {
+  const Value::List& ports = items(at(object.tree, {"spec", "ports"}));
+  return object.kind == "Service" && !ports.empty() && (ports.front().text_at("name").empty() || ports.front().text_at("name") == "port-1");
+}
+
+std::string cluster_key(const ClusterName& cluster) { return concat({cluster.kind, "/", cluster.name, "/", cluster.namespace_}); }
+
+}  // namespace
+
+bool has_our_marks(const Value& object) {
+  const Value& labels = own_labels(object);
+  const std::string_view manager = labels.text_at("app.kubernetes.io/managed-by");
+  if (manager == "pravegagen" || !label_or_selector(object, "pravega_cluster").empty() ||
+      !label_or_selector(object, "bookkeeper_cluster").empty() || is_bookie_settings(object)) {
+    return true;
+  }
+  // Many ZooKeeper charts and tutorials use the label `app` too.
+  const std::string_view kind = object.text_at("kind");
+  if (kind == "StatefulSet") return own_labels(at(object, {"spec", "template"})).text_at("kind") == "ZookeeperMember";
+  if (manager == "Helm" && labels.text_at("app.kubernetes.io/part-of") == "pravega") return true;
+  const std::string_view name = metadata_text(object, "name");
+  const std::string_view app = labels.text_at("app");
+  if (kind == "PersistentVolumeClaim") {
+    return !at(object, {"metadata", "annotations"}).text_at("pravegagen.io/record").empty() ||
+           name.substr(0, name.rfind('-')).ends_with(concat({"-", app}));
+  }
+  return !app.empty() && app == labels.text_at("release") && name.starts_with(app);
+}
+
+// A number with more than three digits is more likely the date of a backup.
+std::int64_t ordinal_of(std::string_view name) {
+  const std::string_view digits = name.substr(name.rfind('-') + 1);
+  std::int64_t ordinal = -1;
+  std::from_chars(digits.data(), digits.data() + digits.size(), ordinal);
+  return digits.size() <= 3 && std::to_string(ordinal) == digits ? ordinal : -1;
+}
+
+Ownership::Ownership(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
+                     const std::vector<ClusterName>& replaced)
+    : rendered_(rendered), live_(live) {
+  for (const ClusterName& cluster : replaced) clusters_.emplace(cluster_key(cluster), nullptr);
+  for (const ComparedObject& object : rendered) {
+    if (is_workload(object)) clusters_.emplace(cluster_key(cluster_of(object)), &object);
+    if (object.kind == "StatefulSet") add_set(object);
+  }
+  for (const ComparedObject& object : live) {
+    if ((object.kind != "StatefulSet" && object.kind != "ConfigMap") || of(object) != Relation::own) continue;
+    if (object.kind == "StatefulSet") add_set(object);
+    const std::string_view url = at(object.tree, "data").text_at("CONTROLLER_URL");
+    const std::string_view host = url.empty() ? at(object.tree, "spec").text_at("serviceName") : url.substr(url.rfind('/') + 1);
+    services_.insert(concat({object.namespace_, "/", host.substr(0, host.find_first_of(".:"))}));
+  }
+}
+
+void Ownership::add_set(const ComparedObject& set) {
+  sets_.emplace(object_key({"v1", "Pod", set.namespace_, set.name, nullptr, {}}), &set);
+  for (const std::string& claim : claim_templates(set)) {
+    sets_.emplace(object_key({"v1", "PersistentVolumeClaim", set.namespace_, concat({claim, "-", set.name}), nullptr, {}}), &set);
+  }
+}
+
+const ComparedObject* Ownership::set_of(const ComparedObject& member) const {
+  if (ordinal_of(member.name) < 0) return nullptr;
+  const std::string key = object_key(member);
+  const auto found = sets_.find(key.substr(0, key.rfind('-')));
+  return found == sets_.end() ? nullptr : found->second;
+}
+
+Relation Ownership::of(const ComparedObject& live) const {
+  if (const ComparedObject* rendered = rendered_.find(live)) return of_rendered(live, *rendered);
+  if (const ComparedObject* set = set_of(live)) return of_member(live, *set);
+  if (was_rendered(live)) return Relation::own;
+  // A plan creates temporary objects of these kinds.
+  return (live.kind == "Job" || live.kind == "NetworkPolicy") && !has_our_marks(live.tree) ? Relation::foreign : Relation::unrelated;
+}
+
+Relation Ownership::of_rendered(const ComparedObject& live, const ComparedObject& rendered) const {
+  if (rendered.node->role == Role::variables) return Relation::own;  // The input itself contains this ConfigMap.
+  const ClusterName cluster = cluster_of(rendered);
+  const bool is_marked = has_our_marks(live.tree) || resource_controller(live.tree) != nullptr;
+  const ClusterName marked = is_marked ? marked_cluster(live) : ClusterName();
+  if (rendered.node->role == Role::service_account && !has_generated_name(rendered, cluster)) {
+    return marked == cluster || (is_marked && has_our_marks(rendered.tree)) ? Relation::own : Relation::borrowed;
+  }
+  if (is_marked) {
+    const std::string_view user = has_no_namespace(live) ? namespace_of_user(live.tree) : "";
+    const std::string_view expected = namespace_of_user(rendered.tree);
+    const bool serves_others = !user.empty() && !expected.empty() && user != expected;
+    return serves_others || (marked != cluster && has_generated_name(live, marked)) ? Relation::conflict : Relation::own;
+  }
+  // An overlay can add objects without our marks, and in operator mode the input can override the labels of ZooKeeper's objects.
+  const auto has_labels_of = [&](const ComparedObject& other) {
+    return at(own_labels(live.tree), "app") == at(own_labels(other.tree), "app") &&
+           at(own_labels(live.tree), "release") == at(own_labels(other.tree), "release");
+  };
+  if (!has_our_marks(rendered.tree) && has_labels_of(rendered)) return Relation::own;
+  const ComparedObject* ensemble = live_.find({"apps/v1", "StatefulSet", live.namespace_, cluster.name, nullptr, {}});
+  const bool is_of_ensemble = cluster.kind == "ZookeeperCluster" && ensemble != nullptr && has_our_marks(ensemble->tree);
+  return is_of_ensemble && has_labels_of(*ensemble) ? Relation::own : Relation::conflict;
+}
+
+Relation Ownership::of_member(const ComparedObject& member, const ComparedObject& set) const {
+  const std::int64_t ordinal = ordinal_of(member.name);
+  const ComparedObject* rendered = rendered_.find(set);
+  const ComparedObject* running = live_.find(set);
+  if (running != nullptr && of(*running) != Relation::own) return Relation::foreign;
+  const Value& labels = own_labels(member.tree);
+  const Value& selector = match_labels(set.tree);
+  const std::string_view key = selector.find("bookkeeper_cluster") != nullptr ? "bookkeeper_cluster"
+                               : selector.find("pravega_cluster") != nullptr  ? "pravega_cluster"
+                                                                              : "app";
+  if (at(labels, key) == at(selector, key) || (labels.find(key) == nullptr && has_our_marks(member.tree))) return Relation::member;
+  const bool is_needed = rendered != nullptr && ordinal < replicas_of(*rendered).value_or(1);
+  const bool names_application = labels.find("app") != nullptr || labels.find("app.kubernetes.io/name") != nullptr ||
+                                 labels.find("app.kubernetes.io/instance") != nullptr;
+  // A StatefulSet uses a restored PVC by its name and adds no labels to it.
+  const bool is_used = running != nullptr && ordinal < replicas_of(*running).value_or(1);
+  if (member.kind == "Pod" ? !names_application : is_used) return Relation::member;
+  if (labels.text_at("app.kubernetes.io/managed-by") == "pravegagen" && member.kind != "Pod") return Relation::member;
+  if (names_application) return is_needed ? Relation::conflict : Relation::foreign;
+  return is_needed || running == nullptr ? Relation::borrowed : Relation::foreign;
+}
+
+bool Ownership::was_rendered(const ComparedObject& live) const {
+  const Value* owner = resource_controller(live.tree);
+  if (live.kind == "Pod" || (owner == nullptr && !has_our_marks(live.tree))) return false;
+  const ClusterName cluster = marked_cluster(live);
+  const auto found = clusters_.lower_bound(cluster_key(cluster));
+  if (found == clusters_.end() || !found->first.starts_with(cluster_key(cluster))) return false;
+  if (has_no_namespace(live)) {
+    // Its name starts with the namespace, because a cluster of the same name can exist in another one.
+    const std::string namespace_ = found->first.substr(found->first.rfind('/') + 1);
+    return live.name.starts_with(concat({namespace_, namespace_.empty() ? "" : "-", cluster.name, "-"})) &&
+           has_generated_name(live, cluster);
+  }
+  if (found->first != cluster_key(cluster)) return false;
+  const std::string_view uid = found->second == nullptr ? "" : metadata_text(found->second->node->origin->root, "uid");
+  if (owner != nullptr && (uid.empty() || uid == owner->text_at("uid"))) return true;
+  if (is_from_kubectl_expose(live)) return false;
+  // These objects are named after a StatefulSet, whose suffix the input can set.
+  const bool follows_set = live.kind == "HorizontalPodAutoscaler" || live.kind == "PodMonitor";
+  return has_generated_name(live, cluster) || (live.kind == "Service" && services_.contains(live.namespace_ + "/" + live.name)) ||
+         (follows_set && cluster.kind == "PravegaCluster" &&
+          sets_.contains(object_key({"v1", "Pod", live.namespace_, live.name, nullptr, {}})));
+}
+
+}  // namespace pvg

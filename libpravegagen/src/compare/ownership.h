@@ -1,0 +1,54 @@
+// The one rule that decides whether a live object belongs to the clusters of an input (docs/ownership.md). Other tools copy labels, so the
+// proof is either a controller reference, or a name that pravegagen generates together with its marks.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "compare/live_objects.h"
+
+namespace pvg {
+
+// Returns whether the object has the labels or the selector of either mode. is_ours in shell/plan-functions.sh mirrors this function.
+[[nodiscard]] bool has_our_marks(const Value& object);
+
+// Returns the number after the last dash of a pod's or PVC's name, or -1.
+[[nodiscard]] std::int64_t ordinal_of(std::string_view name);
+
+enum class Relation : std::uint8_t {
+  unrelated,  // No plan for this input refers to the object.
+  own,        // It is a rendered object, or it was one.
+  member,     // It is a pod or PVC of one of our StatefulSets.
+  borrowed,   // It is used, but it can be the user's: a ServiceAccount that the input names, or a PVC without labels.
+  foreign,    // A plan might need its name, but it belongs to another application.
+  conflict,   // The input needs its name, but it belongs to another application.
+};
+
+// The lists must outlive the instance.
+class Ownership {
+ public:
+  // `replaced` are clusters that the input takes over in addition to those that it renders.
+  Ownership(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
+            const std::vector<ClusterName>& replaced = {});
+
+  [[nodiscard]] Relation of(const ComparedObject& live) const;
+  // Returns the rendered or live StatefulSet that would create a pod or PVC with this name, or nullptr.
+  [[nodiscard]] const ComparedObject* set_of(const ComparedObject& member) const;
+
+ private:
+  void add_set(const ComparedObject& set);
+  [[nodiscard]] Relation of_rendered(const ComparedObject& live, const ComparedObject& rendered) const;
+  [[nodiscard]] Relation of_member(const ComparedObject& member, const ComparedObject& set) const;
+  [[nodiscard]] bool was_rendered(const ComparedObject& live) const;
+
+  ObjectIndex rendered_;
+  ObjectIndex live_;
+  std::map<std::string, const ComparedObject*> clusters_;  // The value is a rendered object of the cluster, or nullptr.
+  std::map<std::string, const ComparedObject*> sets_;      // The key is the start of the object_key of their pods and PVCs.
+  std::set<std::string> services_;                         // The Services that our live objects name, as NAMESPACE/NAME.
+};
+
+}  // namespace pvg

@@ -1,0 +1,155 @@
+#include "plan/teardown_checks.h"
+
+#include <algorithm>
+#include <set>
+
+#include "change/comparison.h"
+#include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/conflicts.h"
+#include "plan/references.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+class UserSearch {
+ public:
+  UserSearch(const ComparedObject& servers, const TeardownInput& input)
+      : servers_(servers), live_(*input.live), ensembles_({&input.objects, input.live}) {
+    const ObjectIndex rendered(input.objects);
+    config_ = change::server_config(live_.find(servers) == nullptr ? servers : *live_.find(servers), {&live_, &rendered});
+    for (const ComparedObject& object : input.objects) {
+      if (object.kind == "Service" && object.node->origin == servers.node->origin) {
+        services_.insert(reference_key(object.kind, object.namespace_, object.name));
+      }
+    }
+  }
+
+  [[nodiscard]] bool is_user(const ComparedObject& workload) const {
+    const effective::ServerConfig config = change::server_config(workload, {&live_});
+    const auto is_served = [&](const Address& host) { return ensembles_.behind(host.host) == &servers_; };
+    const bool shares_ledgers = !config.ledger_path.value.empty() && config.ledger_path.value == config_.ledger_path.value &&
+                                ensembles_.match(config, config_) != change::Match::different;
+    return shares_ledgers || std::ranges::any_of(config.ensemble.hosts, is_served) || names_service(workload);
+  }
+
+  // The record on a PVC contains the address of ZooKeeper.
+  [[nodiscard]] bool is_recorded_user(const ComparedObject& claim) const {
+    ComparedObject record = named_claim(claim.namespace_, claim.name);
+    record.tree.set("value", annotation_text(claim.tree, kRecordAnnotation));
+    return names_service(record);
+  }
+
+ private:
+  // Any application can name the servers, in its pod template or in a ConfigMap that it reads.
+  [[nodiscard]] bool names_service(const ComparedObject& user) const {
+    bool is_named = false;
+    for_each_reference(user, [&](const std::string& key) {
+      const ComparedObject* settings = key.starts_with("ConfigMap ")
+                                           ? live_.find({"v1", "ConfigMap", user.namespace_, key.substr(key.find('/') + 1), nullptr, {}})
+                                           : nullptr;
+      is_named = is_named || services_.contains(key) || (settings != nullptr && is_workload(user) && names_service(*settings));
+    });
+    return is_named;
+  }
+
+  const ComparedObject& servers_;
+  ObjectIndex live_;
+  change::Ensembles ensembles_;
+  effective::ServerConfig config_;
+  std::set<std::string> services_;
+};
+
+std::vector<std::string> outside_users(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership) {
+  const UserSearch search(servers, input);
+  const ObjectIndex deleted(input.objects);
+  std::vector<std::string> out;
+  std::set<ClusterName> clusters;
+  for (const ComparedObject& workload : *input.live) {
+    if (!is_workload(workload) || deleted.find(workload) != nullptr) continue;
+    if ((!input.delete_data && replicas_of(workload) == 0) || !search.is_user(workload)) continue;
+    out.push_back(title_of(workload));
+    if (!cluster_of(workload).kind.empty()) clusters.insert(cluster_of(workload));
+  }
+  for (const ComparedObject& claim : *input.live) {
+    if (!input.delete_data || claim.kind != "PersistentVolumeClaim" || ownership.of(claim) != Relation::unrelated) continue;
+    if (clusters.contains(cluster_of(claim)) || search.is_recorded_user(claim)) out.push_back(title_of(claim));
+  }
+  return out;
+}
+
+std::string cluster_title(const ComparedObject& object) { return cluster_of(object).kind + "/" + cluster_of(object).name; }
+
+void check_users(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership, Stages& out) {
+  const auto is_affected = [&](const ComparedObject& live) {
+    const ComparedObject* set = input.delete_data && is_data(live) ? ownership.set_of(live) : &live;
+    return set != nullptr && object_key(*set) == object_key(servers);
+  };
+  if (std::ranges::none_of(*input.live, is_affected) || std::ranges::count(out.blockers, cluster_title(servers), &Blocker::object) > 0)
+    return;
+  const std::vector<std::string> users = outside_users(servers, input, ownership);
+  if (users.empty()) return;
+  const std::string message = concat({"these objects are not deleted with it but depend on it, so they would ",
+                                      input.delete_data ? "lose their data or metadata: " : "stop working: ", join(users, ", ")});
+  if (std::ranges::count(input.accepted, still_used_key(servers)) > 0) {
+    out.notes.push_back(concat({"You acknowledged this with --accept: ", cluster_title(servers), ": ", message, "."}));
+  } else {
+    out.blockers.push_back(
+        {Risk::data_loss, Code::still_used, cluster_title(servers), {}, message, "delete those objects first, or keep this resource"});
+  }
+}
+
+// A Service is useless without its pods, but another workload can share a ConfigMap, a ServiceAccount or a PVC.
+void keep_shared_objects(TeardownInput& input, Stages& out) {
+  const std::vector<ComparedObject> all = input.objects;
+  const ObjectIndex rendered(all);
+  std::vector<const ComparedObject*> candidates;
+  std::vector<const ComparedObject*> users;
+  for (const ComparedObject& object : all) {
+    if (object.kind != "Service" && (input.delete_data || !is_data(object))) candidates.push_back(&object);
+  }
+  for (const ComparedObject& object : *input.live) {
+    if (is_workload(object) && rendered.find(object) == nullptr) users.push_back(&object);
+  }
+  for (const KeptObject& kept : take_referenced(candidates, std::move(users))) {
+    out.notes.push_back(concat({title_of(*kept.object), " is kept, because ", title_of(*kept.user), " references it."}));
+    std::erase_if(input.objects, [&](const ComparedObject& object) { return object.node == kept.object->node; });
+  }
+}
+
+}  // namespace
+
+std::string still_used_key(const ComparedObject& servers) { return code_text(Code::still_used) + "=" + cluster_title(servers); }
+
+std::string unproven_note(const ComparedObject& object) {
+  return title_of(object) + " is kept, because it lacks the labels of this cluster.";
+}
+
+Stages check_teardown(TeardownInput& input, const Ownership& ownership) {
+  Stages out;
+  const std::vector<ComparedObject> none;
+  const ObjectIndex live(input.live == nullptr ? none : *input.live);
+  std::erase_if(input.objects, [&](const ComparedObject& object) {
+    const ComparedObject* same = live.find(object);
+    const bool is_foreign = same != nullptr
+                                ? ownership.of(*same) != Relation::own
+                                : input.live == nullptr && object.node->role == Role::service_account && !has_our_marks(object.tree);
+    if (is_foreign && is_workload(object))
+      out.blockers.emplace_back(conflict_with(object)).hint = "remove " + cluster_title(object) + " from the input";
+    if (is_foreign && !is_workload(object)) out.notes.push_back(unproven_note(object));
+    return is_foreign;
+  });
+  if (input.live == nullptr || !out.blockers.empty()) return out;
+  for (const ComparedObject& object : input.objects) {
+    const Component component = object.node->component;
+    if (is_workload(object) && (component == Component::zookeeper || component == Component::bookie))
+      check_users(object, input, ownership, out);
+  }
+  keep_shared_objects(input, out);
+  return out;
+}
+
+}  // namespace pvg

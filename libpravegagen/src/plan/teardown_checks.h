@@ -1,0 +1,19 @@
+// Decides what a teardown must leave alone: the objects of other applications, and ours while something outside the input uses them.
+#pragma once
+
+#include <string>
+
+#include "compare/ownership.h"
+#include "plan/teardown.h"
+
+namespace pvg {
+
+// Removes the objects that must remain from the input. Returns a plan with only blockers and notes.
+[[nodiscard]] Stages check_teardown(TeardownInput& input, const Ownership& ownership);
+
+// Returns the value of --accept that deletes a StatefulSet of ZooKeeper members or bookies despite its users.
+[[nodiscard]] std::string still_used_key(const ComparedObject& servers);
+
+[[nodiscard]] std::string unproven_note(const ComparedObject& object);
+
+}  // namespace pvg

@@ -1,0 +1,89 @@
+#include "plan/teardown_jobs.h"
+
+#include <utility>
+
+#include "change/comparison.h"
+#include "compare/object_shapes.h"
+#include "compare/own_job.h"
+#include "model/placement.h"
+#include "model/scripts.h"
+#include "model/security.h"
+#include "model/shell_template.h"
+#include "plan/teardown_checks.h"
+#include "resources/object_names.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+struct ZookeeperClientJob {
+  std::string_view instance;
+  std::string_view suffix;
+  std::string_view component;
+  std::string_view image;
+  std::string script;
+  std::int32_t retries = 0;
+};
+
+ComparedObject zookeeper_client_job(const ComparedObject& workload, const ZookeeperClientJob& client, const Platform& platform) {
+  const Value amounts = Value::map({{"cpu", "500m"}, {"memory", "512Mi"}});
+  Value container = Value::map({{"command", Value::list({"bash", "-c", client.script})},
+                                {"image", client.image},
+                                {"imagePullPolicy", "IfNotPresent"},
+                                {"name", "metadata"},
+                                {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
+  ComparedObject job = own_job(workload, {client.instance, client.suffix, client.component, JobRole::client, std::move(container),
+                                          Value::map({{"backoffLimit", client.retries}})});
+  add_job_metadata(platform.job_metadata, JobRole::client, *member_at(job.tree, "spec.template"));
+  // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
+  Value& pod = *member_at(job.tree, "spec.template.spec");
+  const Value restricted = security::pod_context_without_volumes(platform);
+  if (at(pod, "securityContext").empty() && !restricted.is_null()) pod.set("securityContext", restricted);
+  Value& context = placement::object_at(pod.find("containers")->items().front(), "securityContext");
+  context.erase("privileged");
+  context.set("allowPrivilegeEscalation", false);
+  context.set("capabilities", Value::map({{"drop", Value::list({"ALL"})}}));
+  return job;
+}
+
+}  // namespace
+
+// zkCli.sh writes its log to the same stream as its answer, and it can exit with 0 without an answer.
+ComparedObject metadata_job(const ClusterMetadata& metadata, const Platform& platform) {
+  constexpr std::string_view kScript =
+#include "shell/remove-metadata.sh.inc"
+      ;
+  const std::string node = "/pravega/" + metadata.cluster;
+  const std::string ledgers = metadata.ledgers.empty() ? node + "/bookkeeper/ledgers" : metadata.ledgers;
+  std::string script = shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)},
+                                              {"__LEDGERS__", scripts::quoted(ledgers)},
+                                              {"__SERVERS__", scripts::quoted(metadata.servers)}});
+  return zookeeper_client_job(*metadata.neighbour,
+                              {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, metadata.image, std::move(script), 3},
+                              platform);
+}
+
+ComparedObject other_clusters_job(const ComparedObject& ensemble, const TeardownInput& input) {
+  constexpr std::string_view kScript =
+#include "shell/zookeeper-other-clusters.sh.inc"
+      ;
+  const ObjectIndex rendered(input.objects);
+  const ObjectIndex live(input.live == nullptr ? input.objects : *input.live);
+  std::string clusters = "''";
+  for (const ClusterMetadata& metadata : input.metadata) clusters += " -e " + scripts::quoted(metadata.cluster);
+  for (const ComparedObject& object : input.objects) {
+    const std::string path = is_workload(object) ? change::server_config(object, {&rendered, &live}).ledger_path.value : "";
+    const std::string word = path.starts_with("/pravega/") ? " -e " + scripts::quoted(split(path, '/')[2]) : "";
+    if (!clusters.ends_with(word)) clusters += word;
+  }
+  const effective::ServerConfig server = change::server_config(ensemble, {&rendered});
+  const std::string address = concat({names::zookeeper_client(ensemble.name), ":", std::to_string(server.client_port)});
+  std::string script = shell_script(
+      kScript,
+      {{"__SERVERS__", scripts::quoted(address)}, {"__CLUSTERS__", clusters}, {"__FINDING__", scripts::quoted(still_used_key(ensemble))}});
+  return zookeeper_client_job(ensemble, {ensemble.name, "-users", names::kZookeeperCheckJob, server.image, std::move(script), 1},
+                              input.platform);
+}
+
+}  // namespace pvg
