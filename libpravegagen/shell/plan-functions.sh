@@ -130,6 +130,11 @@ is_still_unready() {
   waiting=
 }
 
+is_unbound() {
+  read_fields '{.spec.volumeName}' "$1"
+  [ -z "$fields" ] || plan_outdated "$1 has been bound to a volume"
+}
+
 # Usage: is_drained POD JOB
 is_drained() {
   local began state created became
@@ -303,6 +308,23 @@ patch_object() {
     patch=${patch/@/${fields%,*}}
   fi
   preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p "$patch"
+}
+
+# Usage: requests_more PVC SIZE
+requests_more() {
+  read_fields '{.spec.resources.requests.storage}' "$1"
+  [ -n "$fields" ] && LC_ALL=C awk -v live="$fields" -v planned="$2" 'function bytes(size) {
+    if (!match(size, /[kKMGTPE]i?$/)) return size / (size ~ /m$/ ? 1000 : 1)
+    return substr(size, 1, RSTART - 1) * (RLENGTH == 2 ? 1024 : 1000) ^ index("KMGTPE", toupper(substr(size, RSTART, 1))) }
+    BEGIN { exit bytes(live) <= bytes(planned) }' && echo "    $1 already requests $fields, and keeps that size" >&2
+}
+
+# Usage: expand_claim PVC PATCH SIZE
+expand_claim() { requests_more "$1" "$3" || patch_object "$1" "$2"; }
+
+# Usage: keep_larger_size PVC SIZE. It edits the manifests, which can be YAML or JSON.
+keep_larger_size() {
+  if requests_more "$1" "$2"; then manifests=$(sed -E 's/(storage"?: ?"?)'"$2"'("|$)/\1'"$fields"'\2/' <<<"$manifests"); fi
 }
 
 scale_to() {

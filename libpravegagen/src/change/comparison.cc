@@ -4,6 +4,10 @@
 #include <array>
 #include <utility>
 
+#include "change/stored_config.h"
+#include "change/volumes.h"
+#include "model/checksum.h"
+#include "program/metadata.h"
 #include "text/trim.h"
 
 namespace pvg::change {
@@ -14,6 +18,10 @@ bool runs_server(const ComparedObject& object) { return is_workload(object) && e
 
 std::string_view container_name(const ComparedObject& workload) { return effective::server_container(workload.tree)->text_at("name"); }
 
+std::string_view config_checksum(const ComparedObject& workload) {
+  return at(workload.tree, {"spec", "template", "metadata", "annotations"}).text_at(kChecksumAnnotation);
+}
+
 // Each old workload is compared with the new one of the same name. If no workload of a component keeps its name, as when bookies are
 // split into zones, the first new one stands for the replacement.
 void check_servers(const Cluster& cluster, Comparison& comparison) {
@@ -23,7 +31,11 @@ void check_servers(const Cluster& cluster, Comparison& comparison) {
     const auto replaces = [&](const ComparedObject* other) { return container_name(*other) == container_name(*old); };
     const auto replacement = std::find_if(cluster.after.begin(), cluster.after.end(), replaces);
     if (!is_in_place && replacement == cluster.after.end()) continue;
-    check_server(comparison.old_server(*old), comparison.new_server(is_in_place ? *same : **replacement), is_in_place, comparison);
+    Server before = comparison.old_server(*old);
+    const Server after = comparison.new_server(is_in_place ? *same : **replacement);
+    if (old->node == nullptr)
+      use_mounted_directories(before.config, &after.config, config_checksum(*old) == config_checksum(after.workload));
+    check_server(before, after, is_in_place, comparison);
   }
 }
 
@@ -93,6 +105,22 @@ Server Comparison::new_server(const ComparedObject& workload) const {
   return {workload, server_config(workload, {&after, &new_context, &old_context, &before})};
 }
 
+bool Comparison::exists(const ComparedObject& object) const {
+  const ComparedObject* live = old_context.find(object);
+  return live != nullptr && metadata_text(live->tree, "deletionTimestamp").empty();
+}
+
+bool Comparison::never_ran(const ComparedObject& workload) const {
+  const auto cluster = clusters.find(cluster_of(workload));
+  if (cluster == clusters.end() || cluster->second.before.empty()) return false;
+  return std::ranges::all_of(cluster->second.before, [&](const ComparedObject* one) {
+    const ComparedObject* live = old_context.find(*one);
+    if (live == nullptr) return false;
+    const Value& ready = at(live->tree, {"status", "readyReplicas"});
+    return (ready.is_null() || ready == Value(0)) && has_never_started(*live, input.before.context);
+  });
+}
+
 void Comparison::report_object(const ComparedObject& object, Finding finding) {
   finding.cluster = cluster_of(object);
   if (finding.object.empty()) finding.object = title(object);
@@ -125,12 +153,13 @@ void Comparison::report_cluster(const ComparedObject& object, Finding finding) {
 
 std::vector<Finding> findings(const Input& input) {
   Comparison comparison(input);
-  check_identities(comparison);
+  if (!input.before.objects.empty()) check_identities(comparison);
   for (const auto& [name, cluster] : comparison.clusters) {
     if (cluster.is_changed) check_servers(cluster, comparison);
   }
   check_replicas(comparison);
   check_objects(comparison);
+  check_retained_volumes(comparison);
   return std::move(comparison.findings);
 }
 

@@ -16,6 +16,7 @@ namespace pvg::change {
 struct Server {
   const ComparedObject& workload;
   effective::ServerConfig config;
+  bool is_recorded = false;  // The configuration comes from the record on a PVC.
 };
 
 // The workloads of one custom resource. One side is empty if the resource is added or removed.
@@ -33,6 +34,11 @@ class Comparison {
   // The workload must run one of the servers.
   [[nodiscard]] Server old_server(const ComparedObject& workload) const;
   [[nodiscard]] Server new_server(const ComparedObject& workload) const;
+
+  // Whether the live cluster has this object and is not deleting it.
+  [[nodiscard]] bool exists(const ComparedObject& object) const;
+  // Whether the custom resource of this workload has live pods, none of which is ready or has started its current image.
+  [[nodiscard]] bool never_ran(const ComparedObject& workload) const;
 
   // Adds a finding about one object, or about the custom resource that the object belongs to. Repeated findings are merged.
   void report_object(const ComparedObject& object, Finding finding);
@@ -65,7 +71,14 @@ void check_identities(Comparison& comparison);
 void check_replicas(Comparison& comparison);
 // Checks the configuration of a server. `is_in_place` is false if the new server starts with new volumes and replaces the old one.
 void check_server(const Server& before, const Server& after, bool is_in_place, Comparison& comparison);
+void check_version(const Server& before, const Server& after, Comparison& comparison);
 void check_storage(const Server& before, const Server& after, Comparison& comparison);
 void check_file_owner(const Server& before, const Server& after, Comparison& comparison);
+void check_ensemble_size(std::int64_t before, const ComparedObject& set, Comparison& comparison);
+void report_lost_claims(const ComparedObject& set, const std::string& name, Comparison& comparison);
+// Checks the workloads that are created on existing PVCs.
+void check_retained_volumes(Comparison& comparison);
+// Whether check_server() compares this property by its value.
+[[nodiscard]] bool is_compared_option(const Property& property, Component component);
 
 }  // namespace pvg::change

@@ -63,14 +63,7 @@ void check_issuer(const ComparedObject& certificate, const FieldChange& field, C
 
 void check_claim_templates(const ObjectDifference& difference, const ComparedObject& set, Comparison& comparison) {
   const WorkloadChange what = workload_change(difference, difference.object, set);
-  for (const std::string& name : what.lost_claims) {
-    comparison.report_object(
-        set, {Verdict::data_loss, Code::lost_claims, name,
-              concat({"the PersistentVolumeClaims ", name, "-", set.name,
-                      "-* would no longer be mounted, so the pods would start without that data"}),
-              is_of_bookies(set) ? concat({"restore the previous directory options and spec.storage; or ", kNewBookies})
-                                 : "restore the previous storage settings, such as spec.storageType of a ZookeeperCluster"});
-  }
+  for (const std::string& name : what.lost_claims) report_lost_claims(set, name, comparison);
   for (const std::string& name : what.new_claims) {
     comparison.report_object(set, {Verdict::needs_plan, Code::immutable_field, name,
                                    concat({"the volumeClaimTemplate \"", name, "\" cannot be added to ", title(set),
@@ -84,12 +77,14 @@ void check_claim_templates(const ObjectDifference& difference, const ComparedObj
     if (!path.starts_with(kPrefix) || end == std::string_view::npos) continue;
     const std::string_view inner = path.substr(end + 3);
     comparison.report_object(
-        set, {Verdict::needs_plan, Code::immutable_field, field.path,
-              concat({"in the volumeClaimTemplate \"", path.substr(kPrefix.size(), end - kPrefix.size()), "\" of ", title(set), ", ", inner,
-                      " cannot change", scalar_change(field), ": volumeClaimTemplates are immutable"}),
-              inner == "spec.resources.requests.storage" && is_growth(field)
-                  ? "run `pravegagen plan` or `apply`, which expands the volumes; their StorageClass must allow volume expansion"
-                  : concat({kRecreateAlone, "; the change then applies only to new PersistentVolumeClaims"})});
+        set,
+        {Verdict::needs_plan, Code::immutable_field, field.path,
+         concat({"in the volumeClaimTemplate \"", path.substr(kPrefix.size(), end - kPrefix.size()), "\" of ", title(set), ", ", inner,
+                 " cannot change", scalar_change(field), ": volumeClaimTemplates are immutable"}),
+         inner == "spec.resources.requests.storage" && is_growth(field)
+             ? "run `pravegagen plan` or `apply`, which expands the volumes; their StorageClass must allow volume expansion"
+             : concat({kRecreateAlone,
+                       inner.starts_with("metadata.annotations") ? "" : "; the change then applies only to new PersistentVolumeClaims"})});
   }
 }
 
@@ -118,6 +113,15 @@ void check_removed_object(const ComparedObject& object, const std::set<std::stri
 }
 
 }  // namespace
+
+void report_lost_claims(const ComparedObject& set, const std::string& name, Comparison& comparison) {
+  comparison.report_object(set,
+                           {Verdict::data_loss, Code::lost_claims, name,
+                            concat({"the PersistentVolumeClaims ", name, "-", set.name,
+                                    "-* would no longer be mounted, so the pods would start without that data"}),
+                            is_of_bookies(set) ? concat({"restore the previous directory options and spec.storage; or ", kNewBookies})
+                                               : "restore the previous storage settings, such as spec.storageType of a ZookeeperCluster"});
+}
 
 void check_objects(Comparison& comparison) {
   std::set<std::string> used_storage;

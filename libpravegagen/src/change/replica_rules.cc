@@ -15,31 +15,6 @@ namespace pvg::change {
 
 namespace {
 
-void check_ensemble_size(const Cluster& cluster, Comparison& comparison) {
-  const std::int64_t before = replicas_of(*cluster.before.front()).value_or(1);
-  const std::int64_t after = replicas_of(*cluster.after.front()).value_or(1);
-  if (after >= before) return;
-  Finding finding{Verdict::forbidden,
-                  Code::shrinking_ensemble,
-                  "",
-                  concat({"scaling the ZooKeeper ensemble from ", std::to_string(before), " to ", std::to_string(after),
-                          after == 1 ? " server" : " servers"}),
-                  "",
-                  {"spec", "replicas"}};
-  if (after < 3 && before >= 3) {
-    finding.message += " leaves it unable to tolerate the failure of one server";
-    finding.hint = "keep spec.replicas at 3 or more";
-  } else if (2 * after <= before) {
-    finding.message += " in one step can lose quorum, because the remaining servers are not a majority of the current ensemble";
-    finding.hint = "keep more than half of the servers in each step: first set spec.replicas to at least " + std::to_string(before / 2 + 1);
-  } else {
-    finding.verdict = Verdict::prefers_plan;
-    finding.message += " takes two steps: remove the extra servers from the ensemble, then delete their pods";
-    finding.hint = "run `pravegagen plan` or `apply`, which reconfigures the ensemble first";
-  }
-  comparison.report_cluster(*cluster.after.front(), std::move(finding));
-}
-
 // The ack quorum is the number of bookies that are guaranteed to have an entry.
 class AckQuorums {
  public:
@@ -191,11 +166,36 @@ void check_new_autoscalers(Comparison& comparison) {
 
 }  // namespace
 
+void check_ensemble_size(std::int64_t before, const ComparedObject& set, Comparison& comparison) {
+  const std::int64_t after = replicas_of(set).value_or(1);
+  if (after >= before) return;
+  Finding finding{Verdict::forbidden,
+                  Code::shrinking_ensemble,
+                  "",
+                  concat({"scaling the ZooKeeper ensemble from ", std::to_string(before), " to ", std::to_string(after),
+                          after == 1 ? " server" : " servers"}),
+                  "",
+                  {"spec", "replicas"}};
+  if (after < 3 && before >= 3) {
+    finding.message += " leaves it unable to tolerate the failure of one server";
+    finding.hint = "keep spec.replicas at 3 or more";
+  } else if (2 * after <= before) {
+    finding.message += " in one step can lose quorum, because the remaining servers are not a majority of the current ensemble";
+    finding.hint = "keep more than half of the servers in each step: first set spec.replicas to at least " + std::to_string(before / 2 + 1);
+  } else {
+    finding.verdict = Verdict::prefers_plan;
+    finding.message += " takes two steps: remove the extra servers from the ensemble, then delete their pods";
+    finding.hint = "run `pravegagen plan` or `apply`, which reconfigures the ensemble first";
+  }
+  comparison.report_cluster(set, std::move(finding));
+}
+
 void check_replicas(Comparison& comparison) {
   AckQuorums quorums(comparison);
   for (const auto& [name, cluster] : comparison.clusters) {
     if (cluster.before.empty() || cluster.after.empty()) continue;
-    if (name.kind == kZookeeperCluster.kind) check_ensemble_size(cluster, comparison);
+    if (name.kind == kZookeeperCluster.kind)
+      check_ensemble_size(replicas_of(*cluster.before.front()).value_or(1), *cluster.after.front(), comparison);
     if (name.kind == kBookkeeperCluster.kind) check_bookie_count(cluster, quorums, comparison);
   }
   check_replaced_bookies(comparison);

@@ -43,7 +43,12 @@ std::string_view stated_zookeeper_version(const ComparedObject& workload) {
 class ServerRules {
  public:
   ServerRules(const Server& before, const Server& after, Comparison& comparison)
-      : old_(before.config), new_(after.config), old_workload_(before.workload), workload_(after.workload), comparison_(comparison) {}
+      : old_(before.config),
+        new_(after.config),
+        old_workload_(before.workload),
+        workload_(after.workload),
+        comparison_(comparison),
+        is_recorded_(before.is_recorded) {}
 
   void check_version() {
     Document resource;
@@ -51,7 +56,7 @@ class ServerRules {
     for (const KnownKind& kind : {kPravegaCluster, kBookkeeperCluster}) {
       const ComparedObject* found =
           comparison_.old_context.find({api_version_of(kind), cluster.kind, cluster.namespace_, cluster.name, nullptr, {}});
-      if (found != nullptr) resource.root = found->tree;
+      if (found != nullptr && !is_recorded_) resource.root = found->tree;
     }
     const OperatorStatus status = operator_status(resource);
     const FieldPath field = new_.component == Component::zookeeper ? FieldPath{"spec", "image", "tag"} : FieldPath{"spec", "version"};
@@ -64,13 +69,13 @@ class ServerRules {
         return report({Verdict::forbidden, refusal->code, "", std::move(refusal->message), std::move(refusal->hint), field});
       }
     }
-    // An upgrade that has not finished can be rolled back.
+    // An upgrade that has not finished can be rolled back. If the current version never ran, only the record counts.
     const std::vector<const ComparedObject*>& workloads = comparison_.clusters.at(cluster).before;
     const bool is_unfinished =
         status.last_good_version.empty()
             ? std::any_of(workloads.begin(), workloads.end(), [&](const auto* one) { return comparison_.input.is_rolling_out(*one); })
             : status.is_between_versions() && new_.version == status.last_good_version;
-    if (is_unfinished) return;
+    if (!is_recorded_ && (is_unfinished || comparison_.never_ran(workload_))) return;
     std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
     std::string desired = new_.version;
     // If either side states its ZooKeeper version, the two tags cannot be compared with each other. An unchanged statement can be outdated,
@@ -142,10 +147,7 @@ class ServerRules {
 
   void check_options() {
     for (const Property& property : properties_of(new_.product)) {
-      if (property.immutable == Immutable::no || property.is_prefix() || property.effect == Effect::dead) continue;
-      const PropertyReader other = new_.component == Component::controller ? PropertyReader::segment_store : PropertyReader::controller;
-      const auto covers = [&](std::string_view prefix) { return property.key().starts_with(prefix); };
-      if (property.reader != other && std::none_of(kComparedElsewhere.begin(), kComparedElsewhere.end(), covers)) check_option(property);
+      if (is_compared_option(property, new_.component)) check_option(property);
     }
   }
 
@@ -283,9 +285,21 @@ class ServerRules {
   const ComparedObject& old_workload_;
   const ComparedObject& workload_;
   Comparison& comparison_;
+  bool is_recorded_;
 };
 
 }  // namespace
+
+bool is_compared_option(const Property& property, Component component) {
+  if (property.immutable == Immutable::no || property.is_prefix() || property.effect == Effect::dead) return false;
+  const PropertyReader other = component == Component::controller ? PropertyReader::segment_store : PropertyReader::controller;
+  const auto covers = [&](std::string_view prefix) { return property.key().starts_with(prefix); };
+  return property.reader != other && std::none_of(kComparedElsewhere.begin(), kComparedElsewhere.end(), covers);
+}
+
+void check_version(const Server& before, const Server& after, Comparison& comparison) {
+  ServerRules(before, after, comparison).check_version();
+}
 
 void check_server(const Server& before, const Server& after, bool is_in_place, Comparison& comparison) {
   const Component component = after.config.component;

@@ -13,6 +13,7 @@
 #include "compare/workload_change.h"
 #include "effective/server_rules.h"
 #include "plan/conflicts.h"
+#include "operations/action_json.h"
 #include "plan/helm_release.h"
 #include "plan/live_query.h"
 #include "plan/live_state.h"
@@ -22,6 +23,7 @@
 #include "plan/scale_advice.h"
 #include "plan/server_jobs.h"
 #include "plan/teardown.h"
+#include "plan/volume_record.h"
 #include "printers/stage_script.h"
 #include "printers/stage_text.h"
 #include "printers/stage_workflow.h"
@@ -243,6 +245,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
         "An operator manages this cluster and would undo this plan, which can interrupt a decommission. Edit the custom resources in the "
         "cluster instead, or stop the operator first.");
   }
+  stages.notes.insert(stages.notes.end(), state.notes.begin(), state.notes.end());
   if (old == OldState::live) note_small_claims(state.after, LiveState(state.context), stages);
   for (const BookiePool& pool : state.pools) explain_pool(pool, reports, plan);
   report_findings(plan.findings, old, reports, stages, diagnostics);
@@ -265,6 +268,10 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   check_restart(input, diagnostics);
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
+  if (old == OldState::live && stages.blockers.empty()) {
+    add_records(input.after, input.state, stages);
+    plan.records = record_volumes(input.after, input.state);
+  }
   reports.report_unused(diagnostics);
   for (const BookiePool& pool : state.pools) record_rename(pool, input.before, stages);
   protect_foreign_objects(state.foreign, input.before, input.state, stages);
@@ -279,6 +286,9 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
 Value plan_value(const Plan& plan) {
   Value tree = stages_value(plan.stages);
   tree.set("findings", findings_value(plan.findings));
+  Value::List records;
+  for (const Action& action : plan.records) records.push_back(action_value(action));
+  if (!records.empty()) tree.set("records", std::move(records));
   return tree;
 }
 

@@ -13,6 +13,7 @@ struct Plan {
   std::vector<ObjectDifference> differences = {};  // The caller sets them.
   std::vector<change::Finding> findings = {};
   Stages stages = {};
+  std::vector<Action> records = {};  // The result of record_volumes() for a live plan.
 };
 
 // Fills in the findings and the stages. It moves the objects out of `state`. The plan is usable unless this adds an error to `diagnostics`.

@@ -6,6 +6,7 @@
 #include "compare/object_shapes.h"
 #include "operations/guard_permits.h"
 #include "plan/bookie_heirs.h"
+#include "plan/live_claims.h"
 #include "plan/live_state.h"
 #include "plan/owners.h"
 #include "plan/restart.h"
@@ -120,6 +121,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
   for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs, &state.foreign}) {
     if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
   }
+  accept_live_claims(state.before, state.after, LiveState(state.context), state.notes);
   state.origin = find_origin(state.before, state.after);
   keep_owners(state.before, state.after);
   state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
@@ -143,7 +145,7 @@ PreviousState previous_state(const std::vector<Source>& sources, std::size_t new
 
 std::vector<change::Finding> change_findings(const PreviousState& state, const Run& now, const std::vector<ComparedObject>& after,
                                              const std::vector<ObjectDifference>& differences) {
-  if (state.before.empty()) return {};
+  if (state.before.empty() && state.context.empty()) return {};
   std::vector<ComparedObject> config_maps = input_config_maps(now);
   for (ComparedObject& map : config_maps) {
     if (map.namespace_.empty() && !after.empty()) map.namespace_ = after.front().namespace_;

@@ -21,6 +21,7 @@ struct PreviousState {
   std::vector<ComparedObject> conflicts;  // These three are the members of LiveSide.
   std::vector<ComparedObject> foreign;
   std::vector<BookiePool> pools;
+  std::vector<std::string> notes;
   std::string_view origin;                  // The result of find_origin() for a live state.
   std::optional<Diagnostic> ignored_error;  // The first validation error of the previous input.
 };

@@ -33,7 +33,7 @@ void read_claim_change(const FieldChange& field, WorkloadChange& out) {
     (field.kind == ChangeKind::added ? out.new_claims : out.lost_claims).push_back(name);
   } else if (rest == kStorage && is_growth(field)) {
     out.growth.push_back({name, field.after.string()});
-  } else {
+  } else if (!rest.starts_with(".metadata.annotations")) {
     out.kept_claims.push_back(name + std::string(rest));
   }
 }
@@ -59,6 +59,12 @@ bool is_growth(const FieldChange& field) {
   const auto before = Quantity::parse(field.before.string());
   const auto after = Quantity::parse(field.after.string());
   return before && after && *before < *after;
+}
+
+const Value& requested_storage(const Value& claim) { return at(claim, {"spec", "resources", "requests", "storage"}); }
+
+bool requests_less(const Value& claim, const Value& other) {
+  return is_growth({ChangeKind::changed, {}, {}, requested_storage(claim), requested_storage(other)});
 }
 
 std::vector<std::string> claim_templates(const ComparedObject& set) {

@@ -40,6 +40,10 @@ struct WorkloadChange {
 // Returns whether a quantity increases.
 [[nodiscard]] bool is_growth(const FieldChange& field);
 
+// These accept a PVC, a volumeClaimTemplate or a patch. The comparison is false if either side has no size.
+[[nodiscard]] const Value& requested_storage(const Value& claim);
+[[nodiscard]] bool requests_less(const Value& claim, const Value& other);
+
 // Names of a set's claim templates.
 [[nodiscard]] std::vector<std::string> claim_templates(const ComparedObject& set);
 [[nodiscard]] std::optional<std::int64_t> replicas_of(const ComparedObject& workload);

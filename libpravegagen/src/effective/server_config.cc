@@ -71,22 +71,6 @@ std::string qualified_host(std::string_view written, std::string_view namespace_
   return host;
 }
 
-Ensemble ensemble_at(Setting written, std::string_view namespace_) {
-  Ensemble out;
-  std::string hosts = written.value.substr(0, written.value.find('/'));
-  out.chroot = written.value.substr(hosts.size());
-  if (out.chroot.ends_with('/')) out.chroot.pop_back();
-  std::ranges::replace(hosts, ';', ',');
-  for (const Address& address : parse_addresses(hosts)) {
-    Address qualified{qualified_host(address.host, namespace_), address.port.value_or(kZookeeperClientPort)};
-    const auto place = std::ranges::find_if(
-        out.hosts, [&](const Address& other) { return std::tie(qualified.host, qualified.port) < std::tie(other.host, other.port); });
-    out.hosts.insert(place, std::move(qualified));
-  }
-  out.written = std::move(written);
-  return out;
-}
-
 Setting variable_or(const ServerConfig& server, std::string_view name, std::string_view otherwise) {
   const Setting* variable = server.variable(name);
   return variable != nullptr && (!variable->known || !variable->value.empty()) ? *variable
@@ -204,6 +188,22 @@ void describe_pravega(const Value& workload, std::string_view namespace_, const 
 }
 
 }  // namespace
+
+Ensemble ensemble_at(Setting written, std::string_view namespace_) {
+  Ensemble out;
+  std::string hosts = written.value.substr(0, written.value.find('/'));
+  out.chroot = written.value.substr(hosts.size());
+  if (out.chroot.ends_with('/')) out.chroot.pop_back();
+  std::ranges::replace(hosts, ';', ',');
+  for (const Address& address : parse_addresses(hosts)) {
+    Address qualified{qualified_host(address.host, namespace_), address.port.value_or(kZookeeperClientPort)};
+    const auto place = std::ranges::find_if(
+        out.hosts, [&](const Address& other) { return std::tie(qualified.host, qualified.port) < std::tie(other.host, other.port); });
+    out.hosts.insert(place, std::move(qualified));
+  }
+  out.written = std::move(written);
+  return out;
+}
 
 const Setting* ServerConfig::variable(std::string_view name) const { return find_setting(environment, name); }
 

@@ -134,6 +134,9 @@ struct ServerConfig {
   [[nodiscard]] std::string_view system_property(std::string_view name) const;
 };
 
+// Parses the ZooKeeper address of a pod in this namespace.
+[[nodiscard]] Ensemble ensemble_at(Setting written, std::string_view namespace_);
+
 // Returns the container of a StatefulSet or Deployment that runs one of the four servers, or nullptr.
 [[nodiscard]] const Value* server_container(const Value& workload);
 

@@ -121,6 +121,9 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
   if (!required.unready_pod.empty() && is_pod_ready(cluster.find({"v1", "Pod", namespace_, required.unready_pod}))) {
     return {Verdict::outdated, "Pod/" + required.unready_pod + " is ready again"};
   }
+  if (required.is_unbound && !at(object, "spec").text_at("volumeName").empty()) {
+    return {Verdict::outdated, action.object.title() + " has been bound to a volume"};
+  }
   if (!required.removed_pod) return {};
   const ObjectRef name = stateful_set(namespace_, required.removed_pod->set);
   if (const Value set = cluster.find(name); desired_replicas(set) > required.removed_pod->ordinal) return unexpected_count(set);

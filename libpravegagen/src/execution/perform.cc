@@ -7,6 +7,7 @@
 #include "compare/object_shapes.h"
 #include "compare/ownership.h"
 #include "compare/server_defaults.h"
+#include "compare/workload_change.h"
 #include "execution/conditions.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
@@ -60,6 +61,8 @@ class ActionRun {
       if (is_created && !request.live.is_null() && !difference_of(request.live, manifest).is_null()) {
         return {Verdict::outdated, name.title() + " was created by another program"};
       }
+      if (requests_less(manifest, request.live))
+        *member_at(request.body, "spec.resources.requests.storage") = requested_storage(request.live);
       out.writes.push_back(std::move(request));
     }
     return guarded(std::move(out));
@@ -103,8 +106,9 @@ class ActionRun {
   // A teardown that runs again patches objects that it has already deleted.
   Outcome operator()(const op::Patch& one) {
     if (!read()) return target_.uid.empty() ? Outcome() : missing_object(target_);
+    if (requests_less(one.patch, object_)) return {};
     if (one.scales_down_to && desired_replicas(object_) <= *one.scales_down_to) return {};
-    return guarded(writing(patch(one.patch, !action_.preconditions.replicas.empty())));
+    return guarded(writing(patch(one.patch, !action_.preconditions.replicas.empty() || !requested_storage(one.patch).is_null())));
   }
 
   Outcome operator()(const op::Label& one) { return (*this)(op::Patch{Value::map({{"metadata", Value::map({{"labels", one.labels}})}})}); }

@@ -80,6 +80,7 @@ class ActionFields {
   }
   void describe(Preconditions& one) {
     nested("replicas", one.replicas);
+    flag("unbound", one.is_unbound);
     nested("readyPods", one.ready_pods);
     nested("removedPod", one.removed_pod);
     nested("drainedPod", one.drained_pod);

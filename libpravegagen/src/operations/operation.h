@@ -150,6 +150,7 @@ struct Preconditions {
   std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has restarted since this Job was created.
   std::string absent_claim = {};                   // The plan is outdated if this PVC exists.
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
+  bool is_unbound = false;                         // The plan is outdated if the PVC of the action has a volume.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.
   std::optional<Upgrade> unfinished_upgrade = {};  // A rollback stops if this upgrade has succeeded. Only scripts run rollbacks.
   // The object must have our marks (compare/ownership.h), unless its manifest has none. Otherwise, the plan is outdated, but the deletion

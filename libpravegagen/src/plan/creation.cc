@@ -7,6 +7,7 @@
 #include "operations/steps.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/live_claims.h"
 #include "plan/workload_steps.h"
 
 namespace pvg {
@@ -78,6 +79,7 @@ void add_creation(const Group& group, const ComparedObject& workload, Stage stag
         "The new bookies run alongside the old ones until those are decommissioned. By default, all bookies of one BookkeeperCluster, "
         "old or new, need separate nodes.");
   }
+  annotate_claims(nullptr, workload, state.live, stage);
   if (const std::int64_t pods = live_pod_count(workload, state.live); pods > 0) {
     adopt_pods(workload, pods, state, stage);
   } else {

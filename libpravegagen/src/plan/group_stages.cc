@@ -18,6 +18,7 @@
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/live_claims.h"
 #include "plan/placement_order.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
@@ -255,6 +256,7 @@ class GroupPlanner {
     }
     note_clients(change.clients, stage);
     grow_claims(after, what, stage);
+    annotate_claims(change.before, after, state_.live, stage);
     if (what.recreate) {
       take_down(after, what, stage);
       stage.actions.back().preconditions.absent_claim = next_claim(after, what.replicas_before.value_or(0), state_.live);
@@ -371,11 +373,14 @@ class GroupPlanner {
     });
   }
 
-  [[nodiscard]] static bool has_more_directories(const Group& group) {
-    return std::any_of(group.supports.begin(), group.supports.end(), [&](const Change& change) {
-      return change.before != nullptr && is_bookie_config(*change.after) &&
-             ledger_directories(*change.before) != ledger_directories(*change.after);
-    });
+  // A plain apply can have updated the ConfigMap already, so the volumes count too.
+  [[nodiscard]] bool has_more_directories(const Group& group) const {
+    const auto adds_volume = [&](const Change& change) { return adds_ledger_volume(change.before, *change.after, state_.live); };
+    return (group.component == Component::bookie && std::ranges::any_of(group.workloads, adds_volume)) ||
+           std::any_of(group.supports.begin(), group.supports.end(), [&](const Change& change) {
+             return change.before != nullptr && is_bookie_config(*change.after) &&
+                    ledger_directories(*change.before) != ledger_directories(*change.after);
+           });
   }
 
   // A bookie that finds a directory more than its cookie knows does not start, unless it is told that this is meant. Its pods read
@@ -385,10 +390,9 @@ class GroupPlanner {
     if (config == nullptr) return;
     stage.notes.push_back(
         "BK_allowStorageExpansion is enabled temporarily, so that the bookies accept their new ledger directories when they restart.");
-    for (Action& action : stage.actions) {
-      if (action.object.title() != title_of(*config)) continue;
-      action = steps::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
-    }
+    const auto update = std::ranges::find_if(stage.actions, [&](const Action& one) { return one.object.title() == title_of(*config); });
+    (update == stage.actions.end() ? stage.actions.emplace_back() : *update) =
+        steps::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
   }
   void forbid_expansion(const Group& group) {
     const ComparedObject* config = first_of(group, is_bookie_config);

@@ -23,6 +23,7 @@
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/group_stages.h"
+#include "plan/live_claims.h"
 #include "plan/live_state.h"
 #include "plan/placement_order.h"
 #include "plan/references.h"
@@ -390,6 +391,7 @@ Stages rollout(const RolloutInput& input) {
   std::set<std::string> expected;
   std::erase_if(out.expected, [&](const Expected& one) { return !expected.insert(object_key(named_object(one.object))).second; });
   stop_unused_jobs(input, live, out);
+  adapt_to_live_claims(input, live, out);
   continue_from(live, out);
   name_irreversible_step(out);
   return out;

@@ -14,6 +14,7 @@ namespace pvg::bash {
 namespace {
 
 constexpr std::string_view kFunctions =
+#include "compare/workload_change.h"
 #include "shell/plan-functions.sh.inc"
     ;
 
@@ -72,6 +73,7 @@ class ActionText {
                        (pods.is_exact ? " exact" : ""));
     }
     if (!required.unready_pod.empty()) checks.push_back(call("is_still_unready", {"pod/" + required.unready_pod}));
+    if (required.is_unbound) checks.push_back(call("is_unbound", {name_}));
     if (const std::optional<RemovedPod>& pod = required.removed_pod) {
       const std::string ordinal = std::to_string(pod->ordinal);
       checks.push_back(call("has_at_most", {"statefulset/" + pod->set, ordinal}));
@@ -98,6 +100,8 @@ class ActionText {
       const Value& replicas = at(manifest, {"spec", "replicas"});
       step += quoted_words({name});
       if (action_.preconditions.is_owned && has_our_marks(manifest)) owned += quoted_words({name});
+      if (const Value& size = requested_storage(manifest); size.is_string())
+        checks.push_back(call("keep_larger_size", {name, size.string()}));
       if (manifest.text_at("kind") == "StatefulSet" && !replicas.is_null())
         checks.push_back(call("has_at_most", {name, compact_json(replicas)}));
     }
@@ -153,8 +157,13 @@ class ActionText {
   void print(const op::Patch& one) {
     Value patch = one.patch;
     if (one.scales_down_to) patch.find("metadata")->set("resourceVersion", "@");
-    guarded("patch_object", {name_, compact_json(patch)});
+    const Value& size = requested_storage(one.patch);
+    guarded(size.is_string() ? "expand_claim" : "patch_object", {name_, compact_json(patch)});
+    if (size.is_string()) command_ += quoted_words({size.string()});
     if (one.scales_down_to) command_ += " " + std::to_string(*one.scales_down_to);
+    // A record is too long for the text of a plan.
+    const Value::Map& annotations = members(at(one.patch, {"metadata", "annotations"}));
+    if (!annotations.empty() && annotations.front().key.starts_with(kRecordAnnotation)) return;
     show({"patch", name_, "--type=merge", "-p", compact_json(one.patch)});
   }
 

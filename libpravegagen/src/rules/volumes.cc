@@ -35,7 +35,15 @@ bool is_ephemeral(const ZookeeperClusterSpec& spec) { return equal_ignoring_case
 // Of a resource that gives no number: its default is greater than one.
 constexpr std::int32_t kMostReplicas = std::numeric_limits<std::int32_t>::max();
 
-void check_volume_name(const std::optional<Value>& claim, std::int32_t replicas, PathMaker path, DecodeContext& context) {
+void check_volume_source(const std::optional<Value>& claim, std::int32_t replicas, PathMaker path, DecodeContext& context) {
+  const std::string_view source = claim && !at(*claim, "dataSource").empty() ? "dataSource" : "dataSourceRef";
+  if (claim && !at(*claim, source).empty()) {
+    context.warning(
+        Code::lost_data, path() / source,
+        "every new PersistentVolumeClaim starts as a copy of the same volume, so a server can get the identity and the outdated "
+        "data of another server",
+        "remove this field; to restore a backup, create each PersistentVolumeClaim from its own snapshot first (docs/backup.md)");
+  }
   const std::string_view volume = claim ? claim->text_at("volumeName") : std::string_view();
   if (volume.empty() || replicas < 2) return;
   harm(context, Code::refused_value, path() / "volumeName",
@@ -103,20 +111,20 @@ void claim_modes(const BookkeeperResource& resource, DecodeContext& context) {
 void one_volume_for_all(const BookkeeperResource& resource, DecodeContext& context) {
   const BookkeeperStorage& storage = value_or_empty(resource.spec.storage);
   const std::int32_t replicas = resource.spec.replicas.value_or(kMostReplicas);
-  check_volume_name(storage.ledger_volume_claim_template, replicas,
-                    &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::ledger_volume_claim_template>, context);
-  check_volume_name(storage.journal_volume_claim_template, replicas,
-                    &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::journal_volume_claim_template>, context);
-  check_volume_name(storage.index_volume_claim_template, replicas,
-                    &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::index_volume_claim_template>, context);
+  check_volume_source(storage.ledger_volume_claim_template, replicas,
+                      &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::ledger_volume_claim_template>, context);
+  check_volume_source(storage.journal_volume_claim_template, replicas,
+                      &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::journal_volume_claim_template>, context);
+  check_volume_source(storage.index_volume_claim_template, replicas,
+                      &field_path<&BookkeeperClusterSpec::storage, &BookkeeperStorage::index_volume_claim_template>, context);
 }
 
 void one_volume_for_all(const ZookeeperResource& resource, DecodeContext& context) {
-  check_volume_name(value_or_empty(resource.spec.persistence).spec, resource.spec.replicas.value_or(kMostReplicas),
-                    &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::spec>, context);
-  check_volume_name(value_or_empty(resource.spec.persistence).data_log_volume_claim_template,
-                    resource.spec.replicas.value_or(kMostReplicas),
-                    &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::data_log_volume_claim_template>, context);
+  check_volume_source(value_or_empty(resource.spec.persistence).spec, resource.spec.replicas.value_or(kMostReplicas),
+                      &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::spec>, context);
+  check_volume_source(value_or_empty(resource.spec.persistence).data_log_volume_claim_template,
+                      resource.spec.replicas.value_or(kMostReplicas),
+                      &field_path<&ZookeeperClusterSpec::persistence, &ZookeeperPersistence::data_log_volume_claim_template>, context);
 }
 
 // The transaction log's volume is mounted at dataLogDir, where it must not hide the files of the data volume or of the image.

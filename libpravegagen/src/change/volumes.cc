@@ -1,0 +1,227 @@
+#include "change/volumes.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "change/stored_config.h"
+#include "compare/workload_change.h"
+#include "model/checksum.h"
+#include "program/metadata.h"
+#include "text/trim.h"
+
+namespace pvg::change {
+
+namespace {
+
+constexpr std::string_view kOwnRecord = "pravegagen.io/record";
+constexpr std::int64_t kPravegaRecordCopies = 3;
+
+void read_record(StoredData& data) {
+  for (const ComparedObject* claim : data.claims) {
+    const Value& annotations = at(claim->tree, {"metadata", "annotations"});
+    if (annotations.find(data.annotation()) == nullptr) continue;
+    data.source = claim;
+    data.record = parse_record(annotations.text_at(data.annotation()));
+    return;
+  }
+}
+
+bool has_numbered_name(const ComparedObject& object, std::string_view stem) {
+  return object.name.starts_with(stem) && object.name.rfind('-') == stem.size() && name_ordinal(object.name) >= 0;
+}
+
+}  // namespace
+
+std::string_view StoredData::annotation() const {
+  if (config.product != Product::pravega) return kOwnRecord;
+  return config.component == Component::controller ? "pravegagen.io/record-controller" : "pravegagen.io/record-segment-store";
+}
+
+Volumes::Volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
+                 std::initializer_list<const ObjectIndex*> indexes)
+    : ensembles_({&rendered, &live}) {
+  for (const ComparedObject& object : live) {
+    if (object.kind == "PersistentVolumeClaim" && metadata_text(object.tree, "deletionTimestamp").empty())
+      claims_.emplace(concat({object.namespace_, "/", object.name}), &object);
+  }
+  for (const ComparedObject& object : rendered) {
+    if (!is_workload(object) || effective::server_container(object.tree) == nullptr) continue;
+    effective::ServerConfig config = public_config(object, indexes);
+    const std::vector<std::string> templates = config.product == Product::pravega ? std::vector<std::string>() : claim_templates(object);
+    add({object, std::move(config)}, templates);
+  }
+  for (const auto& [name, claim] : claims_) add_recorded(*claim);
+  for (StoredData& data : all_) {
+    if (data.config.product == Product::pravega) find_pravega_claims(data, rendered);
+  }
+}
+
+// A restored PVC can lack its labels and annotations. It counts if a pod would use it, or if it continues the sequence of ordinals.
+void Volumes::add(StoredData data, const std::vector<std::string>& templates) {
+  const ComparedObject& set = data.workload;
+  std::multimap<std::string, const ComparedObject*> ordered;
+  for (const std::string& one : templates) {
+    const std::string stem = concat({one, "-", set.name});
+    const std::string prefix = concat({set.namespace_, "/", stem, "-"});
+    for (auto entry = claims_.lower_bound(prefix); entry != claims_.end() && entry->first.starts_with(prefix); ++entry) {
+      if (!has_numbered_name(*entry->second, stem)) continue;
+      ordered.emplace(concat({std::to_string(1000 + name_ordinal(entry->first)), one == "journal" ? "" : one}), entry->second);
+    }
+  }
+  for (const auto& [key, claim] : ordered) {
+    const std::int64_t ordinal = name_ordinal(claim->name);
+    const bool is_marked = has_selector_labels(*claim, set) || !at(claim->tree, {"metadata", "annotations", kOwnRecord}).is_null();
+    const bool continues = ordinal <= data.count && at(claim->tree, {"metadata", "labels", "app"}).is_null();
+    if (!is_marked && !continues && ordinal >= replicas_of(set).value_or(0)) continue;
+    data.claims.push_back(claim);
+    if (!is_blank_claim(*claim)) data.count = ordinal + 1;
+  }
+  read_record(data);
+  all_.push_back(std::move(data));
+}
+
+// A copy of a PVC has the annotations of the original, so the record must match the name of its PVC.
+void Volumes::add_recorded(const ComparedObject& claim) {
+  const std::string_view text = at(claim.tree, {"metadata", "annotations"}).text_at(kOwnRecord);
+  if (text.empty() || std::ranges::any_of(all_, [&](const StoredData& one) { return std::ranges::count(one.claims, &claim) > 0; })) return;
+  const Value record = parse_record(text);
+  const std::string name(record.text_at("workload"));
+  std::vector<std::string> templates;
+  bool matches = false;
+  for (const Value& one : items(at(record, "templates"))) {
+    if (one.is_string()) matches = has_numbered_name(claim, concat({templates.emplace_back(one.string()), "-", name})) || matches;
+  }
+  if (!matches) return;
+  for (StoredData& known : all_) {
+    if (known.workload.name != name || known.workload.namespace_ != claim.namespace_) continue;
+    // The input no longer has the volumeClaimTemplate of this PVC.
+    if (known.source == nullptr) known.record = record;
+    if (known.source == nullptr) known.source = &claim;
+    return;
+  }
+  if (record.find("ledgerPath") == nullptr) return;
+  add({{"apps/v1", "StatefulSet", claim.namespace_, name, nullptr, {}}}, templates);
+  StoredData& data = all_.back();
+  if (data.record.is_null()) data.record = record;
+  data.config.component = Component::bookie;
+  data.config.product = Product::bookkeeper;
+  restore_record(data.record, data.workload, data.config);
+}
+
+// Bookies that already carry the record count too, because the input can point to other ledgers by mistake.
+void Volumes::find_pravega_claims(StoredData& data, const std::vector<ComparedObject>& rendered) const {
+  const Document* origin = data.workload.node->origin;
+  const StoredData& stores = segment_stores_of(data);
+  std::multimap<std::string, const ComparedObject*> ordered;
+  const std::string title = concat({"\"PravegaCluster/", metadata_text(origin->root, "name"), "\""});
+  for (const StoredData& bookies : all_) {
+    if (bookies.config.component != Component::bookie) continue;
+    const bool is_used = stores_ledgers(bookies, stores.config);
+    if (!is_used && bookies.workload.namespace_ != data.workload.namespace_) continue;
+    for (const ComparedObject* claim : bookies.claims) {
+      const std::int64_t ordinal = name_ordinal(claim->name);
+      if (ordinal >= kPravegaRecordCopies || !has_numbered_name(*claim, "journal-" + bookies.workload.name)) continue;
+      if (is_used || at(claim->tree, {"metadata", "annotations"}).text_at(data.annotation()).find(title) != std::string_view::npos)
+        ordered.emplace(concat({std::to_string(ordinal), claim->name}), claim);
+    }
+  }
+  for (const auto& [key, claim] : ordered) data.claims.push_back(claim);
+  for (const ComparedObject& object : rendered) {
+    if (object.node->origin != origin || object.kind != "PersistentVolumeClaim") continue;
+    if (const auto found = claims_.find(concat({object.namespace_, "/", object.name})); found != claims_.end())
+      data.claims.push_back(found->second);
+  }
+  read_record(data);
+}
+
+const StoredData& Volumes::segment_stores_of(const StoredData& data) const {
+  for (const StoredData& other : all_) {
+    if (other.config.component == Component::segment_store && other.workload.node->origin == data.workload.node->origin) return other;
+  }
+  return data;
+}
+
+ObjectList Volumes::claims_in(const std::string& namespace_) const {
+  ObjectList out;
+  for (auto entry = claims_.lower_bound(namespace_ + "/"); entry != claims_.end() && entry->second->namespace_ == namespace_; ++entry)
+    out.push_back(entry->second);
+  return out;
+}
+
+const StoredData* Volumes::ensemble_of(const effective::ServerConfig& client) const {
+  const ComparedObject* set = client.ensemble.hosts.empty() ? nullptr : ensembles_.behind(client.ensemble.hosts.front().host);
+  for (const StoredData& data : all_) {
+    if (set != nullptr && set->node != nullptr && data.workload.node == set->node) return &data;
+  }
+  return nullptr;
+}
+
+bool Volumes::stores_ledgers(const StoredData& bookies, const effective::ServerConfig& server) const {
+  return bookies.config.component == Component::bookie && !server.ledger_path.value.empty() &&
+         bookies.config.ledger_path.value == server.ledger_path.value && ensembles_.match(bookies.config, server) == Match::same;
+}
+
+std::string ledgers_annotation(const effective::ServerConfig& server) {
+  return concat({kOwnRecord, "-ledgers-", fnv1a(server.ensemble.chroot + server.ledger_path.value)});
+}
+
+// A number with more than three digits is more likely the date of a backup.
+std::int64_t name_ordinal(std::string_view name) {
+  const std::string_view digits = name.substr(name.rfind('-') + 1);
+  std::int64_t ordinal = -1;
+  std::from_chars(digits.data(), digits.data() + digits.size(), ordinal);
+  return digits.size() <= 3 && std::to_string(ordinal) == digits ? ordinal : -1;
+}
+
+bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload) {
+  const Value::Map& labels = members(at(workload.tree, {"spec", "selector", "matchLabels"}));
+  const auto has_label = [&](const Member& label) { return at(object.tree, {"metadata", "labels", label.key}) == label.value; };
+  return !labels.empty() && std::ranges::all_of(labels, has_label);
+}
+
+bool is_blank_claim(const ComparedObject& claim) {
+  const Value& spec = at(claim.tree, "spec");
+  return at(claim.tree, "status").text_at("phase") == "Pending" && spec.text_at("volumeName").empty() && at(spec, "dataSource").is_null() &&
+         at(spec, "dataSourceRef").is_null() &&
+         std::ranges::none_of(members(at(claim.tree, {"metadata", "annotations"})),
+                              [](const Member& one) { return one.key.starts_with(kOwnRecord); });
+}
+
+ObjectList workload_pods(const ComparedObject& workload, const std::vector<ComparedObject>& live) {
+  ObjectList out;
+  for (const ComparedObject& pod : live) {
+    if (pod.kind != "Pod" || pod.namespace_ != workload.namespace_ || !pod.name.starts_with(workload.name)) continue;
+    if (workload.kind == "StatefulSet" ? has_numbered_name(pod, workload.name) : has_selector_labels(pod, workload)) out.push_back(&pod);
+  }
+  return out;
+}
+
+bool has_never_started(const ComparedObject& workload, const std::vector<ComparedObject>& live) {
+  const Value* server = effective::server_container(workload.tree);
+  if (server == nullptr) return false;
+  // An admission webhook can rewrite the registry of a pod's image, so only the last part is compared.
+  const std::string_view image = server->text_at("image").substr(server->text_at("image").rfind('/') + 1);
+  const auto has_image = [&](const Value& container) { return container.text_at("image").find(image) != std::string_view::npos; };
+  bool is_prevented = false;
+  for (const ComparedObject* pod : workload_pods(workload, live)) {
+    if (std::ranges::none_of(items(at(pod->tree, {"spec", "containers"})), has_image)) continue;
+    if (at(pod->tree, "status").text_at("phase") != "Pending") return false;
+    for (const std::string_view list : {"initContainerStatuses", "containerStatuses"}) {
+      for (const Value& container : items(at(pod->tree, {"status", list}))) {
+        const std::string_view reason = at(container, {"state", "waiting"}).text_at("reason");
+        if (container.text_at("name") == server->text_at("name") && (reason.empty() || !at(container, "lastState").empty())) return false;
+        is_prevented = is_prevented || reason.find("Image") != std::string_view::npos;
+      }
+    }
+    for (const std::string& one : claim_templates(workload)) {
+      const std::string name = concat({one, "-", pod->name});
+      is_prevented = is_prevented || std::ranges::any_of(live, [&](const ComparedObject& claim) {
+                       return claim.name == name && claim.namespace_ == pod->namespace_ && is_blank_claim(claim);
+                     });
+    }
+  }
+  return is_prevented;
+}
+
+}  // namespace pvg::change

@@ -1,0 +1,65 @@
+// The PVCs of a live cluster, grouped by the workload whose data they contain, with the records that they carry.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "change/ensembles.h"
+
+namespace pvg::change {
+
+using ObjectList = std::vector<const ComparedObject*>;
+
+// A rendered workload, or a StatefulSet outside the input that only the records on its PVCs describe.
+struct StoredData {
+  ComparedObject workload;  // It has no node if it is outside the input.
+  effective::ServerConfig config = {};
+  // The PVCs that carry the record, in order of precedence. Pravega uses those of its bookies and its generated long-term storage PVC.
+  ObjectList claims = {};
+  std::int64_t count = 0;                  // One more than the highest ordinal that has a PVC. It is 0 for Pravega.
+  const ComparedObject* source = nullptr;  // The first of the PVCs that has the annotation.
+  Value record = {};                       // It is null if the annotation is missing or unreadable.
+
+  [[nodiscard]] std::string_view annotation() const;
+};
+
+class Volumes {
+ public:
+  // The indexes provide the ConfigMaps of the rendered workloads. All objects must outlive this one.
+  Volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
+          std::initializer_list<const ObjectIndex*> indexes);
+
+  [[nodiscard]] const std::vector<StoredData>& all() const { return all_; }
+  [[nodiscard]] ObjectList claims_in(const std::string& namespace_) const;
+  // Returns the segment stores that belong to a controller. Any other rendered workload is returned itself.
+  [[nodiscard]] const StoredData& segment_stores_of(const StoredData& data) const;
+  // Returns the ensemble of a server if it is rendered, or else nullptr.
+  [[nodiscard]] const StoredData* ensemble_of(const effective::ServerConfig& client) const;
+  // Whether `bookies` are bookies that store the ledgers of this segment store or bookie.
+  [[nodiscard]] bool stores_ledgers(const StoredData& bookies, const effective::ServerConfig& server) const;
+
+ private:
+  void add(StoredData data, const std::vector<std::string>& templates);
+  void add_recorded(const ComparedObject& claim);
+  void find_pravega_claims(StoredData& data, const std::vector<ComparedObject>& rendered) const;
+
+  Ensembles ensembles_;
+  std::multimap<std::string, const ComparedObject*> claims_;  // By "NAMESPACE/NAME".
+  std::vector<StoredData> all_;
+};
+
+// Returns the annotation that shows, on ZooKeeper's PVCs, that the ensemble has metadata of the ledgers of this server.
+[[nodiscard]] std::string ledgers_annotation(const effective::ServerConfig& server);
+// Returns N for a name that ends with "-N", or else -1.
+[[nodiscard]] std::int64_t name_ordinal(std::string_view name);
+[[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
+// Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
+[[nodiscard]] bool is_blank_claim(const ComparedObject& claim);
+[[nodiscard]] ObjectList workload_pods(const ComparedObject& workload, const std::vector<ComparedObject>& live);
+// Whether no pod has started the image of this live workload, because the image cannot be pulled or a PVC is not bound.
+[[nodiscard]] bool has_never_started(const ComparedObject& workload, const std::vector<ComparedObject>& live);
+
+}  // namespace pvg::change

@@ -1,0 +1,179 @@
+#include "plan/live_claims.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "change/volumes.h"
+#include "compare/object_shapes.h"
+#include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/server_jobs.h"
+#include "plan/server_settings.h"
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+std::string larger_claim_note(const ComparedObject& claim, const Value& desired) {
+  return concat({title_of(claim), " already requests ", requested_storage(claim.tree).string(), ", which is more than ",
+                 requested_storage(desired).string(), ". It keeps its size, because a PVC cannot shrink."});
+}
+
+Value template_named(const ComparedObject* set, std::string_view name) {
+  if (set == nullptr) return {};
+  for (const Value& one : items(at(set->tree, {"spec", "volumeClaimTemplates"}))) {
+    if (metadata_text(one, "name") == name) return one;
+  }
+  return {};
+}
+
+// A field that the input does not set can have a default value, so it counts only if the previous template has set it.
+bool needs_new_claim(const ComparedObject* claim, const Value& desired, const Value& previous) {
+  if (claim == nullptr || !change::is_blank_claim(*claim)) return false;
+  for (const std::string_view field : {"storageClassName", "accessModes", "volumeMode", "selector"}) {
+    const Value& current = at(claim->tree, {"spec", field});
+    const Value& wanted = at(desired, {"spec", field});
+    if (current != wanted && (!wanted.is_null() || (field != "volumeMode" && current == at(previous, {"spec", field})))) return true;
+  }
+  return requests_less(claim->tree, desired) || (requests_less(desired, claim->tree) && requests_less(desired, previous));
+}
+
+Action delete_blank_claim(const ComparedObject& claim) {
+  Action out = steps::remove(claim);
+  out.what += ", which was never bound and does not match the input";
+  out.preconditions.is_unbound = true;
+  return out;
+}
+
+bool is_action_on(const Action& action, const ComparedObject& object) {
+  return action.object.name == object.name && action.object.kind == object.kind && action.object.namespace_ == object.namespace_;
+}
+
+// The deletions follow the update of the StatefulSet, which would otherwise create the same PVCs again.
+void replace_blank_claims(const ComparedObject& set, const LiveState& live, Stage& stage) {
+  const std::int64_t count = live.pods_with_claims(set, 0);
+  for (ServerPod pod{set, 0}; pod.ordinal < std::min(count, desired_replicas(set.tree)); ++pod.ordinal) {
+    bool replaces = false;
+    for (const std::string& name : claim_templates(set)) {
+      const ComparedObject* claim = pod.live_claim(live, concat({name, "-", pod.name()}));
+      if (claim == nullptr || !change::is_blank_claim(*claim) || pod.is_ready(live)) continue;
+      const Value desired = template_named(&set, name);
+      const std::string_view storage_class = at(claim->tree, "spec").text_at("storageClassName");
+      if (change::has_selector_labels(*claim, set) && needs_new_claim(claim, desired, template_named(live.find(set), name))) {
+        std::erase_if(stage.actions, [&](const Action& action) { return is_action_on(action, *claim); });
+        stage.actions.push_back(delete_blank_claim(*claim));
+        replaces = true;
+      } else if (storage_class != at(desired, "spec").text_at("storageClassName")) {
+        stage.notes.push_back(concat({title_of(*claim), " is not bound yet. If its StorageClass \"", storage_class,
+                                      "\" is wrong, delete this PVC and Pod/", pod.name(), "."}));
+      }
+    }
+    if (replaces) stage.actions.emplace_back(steps::delete_pod(set, pod.ordinal, false)).preconditions.unready_pod = pod.name();
+  }
+}
+
+// An apply can remove the immutable fields with which a user has created a PVC, so the manifest repeats them.
+void adapt_applied_claims(const LiveState& live, std::vector<Action>& actions) {
+  std::vector<Action> deletions;
+  for (Action& action : actions) {
+    if (!action.is<op::Apply>()) continue;
+    for (Value& manifest : action.manifests()->objects) {
+      if (manifest.text_at("kind") != "PersistentVolumeClaim") continue;
+      const ComparedObject* claim = live.find(named_claim(action.object.namespace_, metadata_text(manifest, "name")));
+      if (claim == nullptr || !at(manifest, "spec").is_map()) continue;
+      if (needs_new_claim(claim, manifest, {})) {
+        deletions.push_back(delete_blank_claim(*claim));
+        continue;
+      }
+      for (const std::string_view field : {"dataSource", "dataSourceRef", "selector", "volumeName", "storageClassName"}) {
+        const Value& value = at(claim->tree, {"spec", field});
+        const bool is_chosen = field.ends_with("Name") && at(claim->tree, {"spec", "dataSource"}).is_null() &&
+                               (at(claim->tree, {"spec", "volumeName"}).is_null() ||
+                                !annotation_text(claim->tree, "pv.kubernetes.io/bound-by-controller").empty());
+        if (!value.is_null() && !is_chosen) manifest.find("spec")->set(field, value);
+      }
+    }
+  }
+  actions.insert(actions.begin(), deletions.begin(), deletions.end());
+}
+
+}  // namespace
+
+void accept_live_claims(std::vector<ComparedObject>& before, std::vector<ComparedObject>& after, const LiveState& live,
+                        std::vector<std::string>& notes) {
+  for (ComparedObject& desired : after) {
+    if (desired.kind != "PersistentVolumeClaim") continue;
+    const auto current = std::ranges::find_if(before, [&](const ComparedObject& one) {
+      return one.name == desired.name && one.kind == desired.kind && one.namespace_ == desired.namespace_;
+    });
+    if (current == before.end() || !at(current->tree, "spec").is_map()) continue;
+    if (needs_new_claim(live.find(desired), desired.tree, {})) {
+      before.erase(current);
+      continue;
+    }
+    Value& spec = *current->tree.find("spec");
+    for (const std::string_view field : {"dataSource", "dataSourceRef", "selector"}) {
+      if (spec.find(field) == nullptr) continue;
+      spec.erase(field);
+      if (const Value* wanted = at(desired.tree, "spec").find(field)) spec.set(field, *wanted);
+    }
+    if (!requests_less(desired.tree, current->tree)) continue;
+    notes.push_back(larger_claim_note(*current, desired.tree));
+    *member_at(desired.tree, "spec.resources.requests.storage") = requested_storage(current->tree);
+  }
+}
+
+void adapt_to_live_claims(const RolloutInput& input, const LiveState& live, Stages& stages) {
+  if (input.state.empty()) return;
+  for (Stage& stage : stages.stages) {
+    adapt_applied_claims(live, stage.actions);
+    std::erase_if(stage.actions, [&](const Action& action) {
+      const auto* patch = std::get_if<op::Patch>(&action.operation);
+      const ComparedObject* claim = patch == nullptr ? nullptr : live.find(named_object(action.object));
+      if (claim == nullptr || !requests_less(patch->patch, claim->tree)) return false;
+      stage.notes.push_back(larger_claim_note(*claim, patch->patch));
+      return true;
+    });
+  }
+  for (const ComparedObject& set : input.after) {
+    if (claim_templates(set).empty()) continue;
+    const auto awaits = [&](const Action& gate) { return is_action_on(gate, set) && !gate.is<op::AwaitPods>(); };
+    const auto stage = std::ranges::find_if(stages.stages, [&](const Stage& one) { return std::ranges::any_of(one.gates, awaits); });
+    if (stage != stages.stages.end()) replace_blank_claims(set, live, *stage);
+  }
+}
+
+void annotate_claims(const ComparedObject* before, const ComparedObject& set, const LiveState& live, Stage& stage) {
+  const std::int64_t count = std::max(desired_replicas(set.tree), before == nullptr ? 0 : desired_replicas(before->tree));
+  for (const std::string& name : claim_templates(set)) {
+    const Value previous = template_named(before, name);
+    Value changes = members(at(template_named(&set, name), {"metadata", "annotations"}));
+    for (const Member& old : members(at(previous, {"metadata", "annotations"}))) {
+      if (changes.find(old.key) == nullptr) changes.set(old.key, {});
+      if (at(changes, old.key) == old.value) changes.erase(old.key);
+    }
+    changes.erase("volume.beta.kubernetes.io/storage-class");  // The API server rejects a change of this annotation.
+    for (ServerPod pod{set, 0}; pod.ordinal < count && !changes.empty(); ++pod.ordinal) {
+      const ComparedObject claim = named_claim(set.namespace_, concat({name, "-", pod.name()}));
+      if (previous.is_null() && live.find(claim) == nullptr) continue;
+      stage.actions.push_back({"Update the annotations of " + title_of(claim),
+                               op::Patch{Value::map({{"metadata", Value::map({{"annotations", changes}})}})}, reference_of(claim)});
+    }
+  }
+}
+
+bool adds_ledger_volume(const ComparedObject* before, const ComparedObject& set, const LiveState& live) {
+  if (before == nullptr) {
+    const auto is_new = [&](const std::string& one) { return one.starts_with("ledger") && !live.has_claim(set, one, 0); };
+    return live.has_claim(set, "ledger", 0) && std::ranges::any_of(claim_templates(set), is_new);
+  }
+  const auto mounts = [](const ComparedObject& workload) {
+    return std::ranges::count_if(items(at(*server_container(workload), "volumeMounts")),
+                                 [](const Value& mount) { return mount.text_at("name").starts_with("ledger"); });
+  };
+  return is_bookies(*before) && is_bookies(set) && mounts(*before) < mounts(set);
+}
+
+}  // namespace pvg

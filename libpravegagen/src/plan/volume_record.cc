@@ -1,0 +1,209 @@
+#include "plan/volume_record.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "change/stored_config.h"
+#include "change/volumes.h"
+#include "compare/object_shapes.h"
+#include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "plan/live_state.h"
+#include "resources/version.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace pvg {
+
+namespace {
+
+using change::StoredData;
+
+// A null value removes the annotation.
+void patch_record(const ComparedObject& claim, std::string_view key, const Value& value, std::vector<Action>& actions) {
+  if (at(claim.tree, {"metadata", "annotations", key}) == value) return;
+  for (Action& action : actions) {
+    if (action.object.name != claim.name || action.object.namespace_ != claim.namespace_) continue;
+    return member_at(std::get_if<op::Patch>(&action.operation)->patch, "metadata.annotations")->set(key, value);
+  }
+  actions.push_back(steps::annotate("Update the record on " + title_of(claim), claim, key, value));
+}
+
+class Recorder {
+ public:
+  Recorder(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live)
+      : rendered_(rendered), live_(live), volumes_(rendered, live, {&rendered_, &live_.index()}) {}
+
+  [[nodiscard]] const change::Volumes& volumes() const { return volumes_; }
+
+  void record_live(const StoredData& data, std::vector<Action>& actions) const {
+    const ComparedObject* workload = live_.find(data.workload);
+    if (workload == nullptr || is_being_deleted(workload->tree) || data.claims.empty()) return;
+    effective::ServerConfig config = change::public_config(*workload, {&live_.index()});
+    if (config.container == nullptr) return;
+    const bool is_ready = integer_at(workload->tree, {"status", "readyReplicas"}) > 0;
+    const bool is_settled = is_ready && live_.unsettled(*workload).empty();
+    const bool is_current = is_ready && !live_.is_rolling_out(*workload) && runs_configuration(data, *workload, config);
+    Value record = data.record;
+    if (is_current) {
+      change::use_mounted_directories(config, nullptr);
+      record = complete_record(data, *workload, config);
+      if (data.count > 0) record.set("replicas", std::min(data.count, desired_replicas(workload->tree)));
+    } else if (record.is_null()) {
+      return;
+    } else if (change::has_never_started(*workload, live_.objects())) {
+      if (record.text_at("upgradingTo") == config.version) record.erase("upgradingTo");
+    } else {
+      note_upgrade(config.version, record);
+    }
+    const Value text = compact_json(record);
+    for (const ComparedObject* claim : data.claims) {
+      const bool is_unused =
+          data.config.product != Product::pravega && change::name_ordinal(claim->name) >= desired_replicas(workload->tree);
+      const bool is_missing = annotation_text(claim->tree, data.annotation()).empty() && !change::is_blank_claim(*claim);
+      if (!is_unused && (is_settled || is_missing || claim == data.source)) patch_record(*claim, data.annotation(), text, actions);
+    }
+    const StoredData* ensemble = is_current ? metadata_holder(config) : nullptr;
+    const ComparedObject* members = ensemble == nullptr ? nullptr : live_.find(ensemble->workload);
+    if (members == nullptr) return;
+    for (const ComparedObject* claim : ensemble->claims) {
+      if (change::name_ordinal(claim->name) < integer_at(members->tree, {"status", "readyReplicas"}))
+        patch_record(*claim, change::ledgers_annotation(config), config.ledger_path.value, actions);
+    }
+  }
+
+  void record_planned(const StoredData& data, Stages& stages) const {
+    const ComparedObject claim = first_claim(data);
+    if (claim.name.empty()) return;
+    std::vector<Action> before = upgrade_patches(data, claim);
+    Stage* last = nullptr;
+    for (Stage& stage : stages.stages) {
+      for (std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
+        const auto first = std::ranges::find_if(*actions, [&](const Action& one) { return rolls_out(one, data.workload); });
+        if (first == actions->end()) continue;
+        last = &stage;
+        if (!before.empty()) actions->insert(first, std::move(before.front()));
+        before.clear();
+      }
+    }
+    if (last == nullptr) return;
+    std::vector<Action> after;
+    patch_record(claim, data.annotation(), compact_json(complete_record(data, data.workload, data.config)), after);
+    if (const StoredData* ensemble = metadata_holder(data.config)) {
+      const ComparedObject holder = first_claim(*ensemble);
+      if (!holder.name.empty()) patch_record(holder, change::ledgers_annotation(data.config), data.config.ledger_path.value, after);
+    }
+    // Programs expect a stage to end with its wait.
+    if (!after.empty() && !last->gates.empty()) after.emplace_back(last->gates.back()).is_irreversible = false;
+    std::vector<Action>& end = last->gates.empty() ? last->actions : last->gates;
+    end.insert(end.end(), after.begin(), after.end());
+  }
+
+ private:
+  static bool rolls_out(const Action& action, const ComparedObject& workload) {
+    const ObjectRef target = action.is<op::Apply>() ? reference_of(action.manifests()->objects.front()) : action.object;
+    return target.name == workload.name && target.kind == workload.kind && action.object.namespace_ == workload.namespace_ &&
+           (action.manifests() != nullptr || action.is<op::Orphan>() || action.is<op::AwaitRollout>() || action.is<op::ReplacePods>());
+  }
+
+  static void note_upgrade(const std::string& version, Value& record) {
+    if (!version.empty() && is_version_below(record.text_at("version"), version)) record.set("upgradingTo", version);
+  }
+
+  // The pods keep running if their ConfigMap is deleted or edited. Settings that match neither the input nor the record are not trusted.
+  static bool runs_configuration(const StoredData& data, const ComparedObject& workload, const effective::ServerConfig& config) {
+    for (const std::string& source : config.unread) {
+      if (source.starts_with("ConfigMap/") && std::ranges::count(data.config.unread, source) == 0) return false;
+    }
+    const Value options = at(change::record_of(workload, config), "options");
+    return data.record.is_null() || options == at(data.record, "options") ||
+           options == at(change::record_of(data.workload, data.config), "options");
+  }
+
+  [[nodiscard]] const StoredData* metadata_holder(const effective::ServerConfig& config) const {
+    return config.component == Component::bookie && config.ledger_path.known ? volumes_.ensemble_of(config) : nullptr;
+  }
+
+  [[nodiscard]] Value complete_record(const StoredData& data, const ComparedObject& workload, const effective::ServerConfig& config) const {
+    Value record = change::record_of(workload, config);
+    const StoredData* ensemble = metadata_holder(config);
+    const bool has_ensemble = ensemble != nullptr && (workload.node != nullptr || ensemble->count > 0);
+    if (has_ensemble || data.record.find("managedZookeeper") != nullptr) record.set("managedZookeeper", true);
+    return record;
+  }
+
+  // Kubernetes completes an upgrade even if the plan is interrupted, so the record must announce it first.
+  [[nodiscard]] std::vector<Action> upgrade_patches(const StoredData& data, const ComparedObject& claim) const {
+    Value record = data.record;
+    if (const ComparedObject* workload = live_.find(data.workload)) {
+      const effective::ServerConfig config = change::public_config(*workload, {&live_.index()});
+      if (config.container == nullptr || config.version == data.config.version) return {};
+      if (integer_at(workload->tree, {"status", "readyReplicas"}) > 0 && !live_.is_rolling_out(*workload) &&
+          record.text_at("version") != config.version)
+        record = complete_record(data, *workload, config);
+    }
+    std::vector<Action> out;
+    if (!record.is_null()) note_upgrade(data.config.version, record);
+    if (record.find("upgradingTo") != nullptr) patch_record(claim, data.annotation(), compact_json(record), out);
+    return out;
+  }
+
+  // Returns the PVC whose record takes precedence once the workload runs. Its name is empty if there is none.
+  [[nodiscard]] ComparedObject first_claim(const StoredData& data) const {
+    if (!data.claims.empty()) return *data.claims.front();
+    ComparedObject out;
+    if (live_.find(data.workload) != nullptr) return out;
+    const StoredData& stores = volumes_.segment_stores_of(data);
+    for (const StoredData& holder : volumes_.all()) {
+      const bool is_holder = data.config.product == Product::pravega ? volumes_.stores_ledgers(holder, stores.config) : &holder == &data;
+      if (!is_holder || claim_templates(holder.workload).empty()) continue;
+      const std::string name = concat({holder.config.product == Product::zookeeper ? "data-" : "journal-", holder.workload.name, "-0"});
+      if (out.name.empty() || name < out.name) out = named_claim(holder.workload.namespace_, name);
+    }
+    return out;
+  }
+
+  ObjectIndex rendered_;
+  LiveState live_;
+  change::Volumes volumes_;
+};
+
+}  // namespace
+
+std::vector<Action> record_volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  std::vector<Action> out;
+  const Recorder recorder(rendered, live);
+  for (const StoredData& data : recorder.volumes().all()) {
+    if (data.workload.node != nullptr) recorder.record_live(data, out);
+  }
+  return out;
+}
+
+std::vector<Action> forget_volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  std::vector<Action> out;
+  const Recorder recorder(rendered, live);
+  const change::Ensembles ensembles({&rendered, &live});
+  for (const StoredData& data : recorder.volumes().all()) {
+    if (data.config.component != Component::segment_store || data.config.ensemble.hosts.empty()) continue;
+    const ComparedObject* set = ensembles.behind(data.config.ensemble.hosts.front().host);
+    if (set == nullptr) continue;
+    for (const ComparedObject* claim : recorder.volumes().claims_in(set->namespace_)) {
+      for (const std::string& one : claim_templates(*set)) {
+        if (claim->name == concat({one, "-", set->name, "-", std::to_string(change::name_ordinal(claim->name))}))
+          patch_record(*claim, change::ledgers_annotation(data.config), {}, out);
+      }
+    }
+  }
+  return out;
+}
+
+void add_records(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, Stages& stages) {
+  if (stages.stages.empty()) return;
+  const Recorder recorder(rendered, live);
+  for (const StoredData& data : recorder.volumes().all()) {
+    if (data.workload.node != nullptr) recorder.record_planned(data, stages);
+  }
+}
+
+}  // namespace pvg
