@@ -17,6 +17,15 @@ namespace cli {
 
 namespace {
 
+constexpr std::string_view kEmptyList = R"({"apiVersion": "v1", "kind": "List", "items": []})";
+
+pvg::Value parsed_step(const pravegagen::Result& step) {
+  std::vector<pvg::Document> documents;
+  pvg::Diagnostics none;
+  read_documents({"<step>", std::string(step.output())}, 0, documents, none);
+  return documents.empty() ? pvg::Value() : std::move(documents.front().root);
+}
+
 Failure ask_kubectl(Connection connection, const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
   const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
@@ -34,6 +43,7 @@ Failure ask_kubectl(Connection connection, const Inputs& resources, const praveg
     return output;
   };
   if (!failure && !reads.empty()) add_admitted_objects(resources, options, dry_run, live);
+  if (!failure && !reads.empty()) failure = read_independent_pods(resources, options, get, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
 }
@@ -42,8 +52,8 @@ Failure ask_kubectl(Connection connection, const Inputs& resources, const praveg
 // if one type is unknown.
 std::string call_key(const pvg::Value& read) {
   const std::string_view group = read.find("name") != nullptr            ? "named"
+                                 : read.text_at("kind") == "Pod"         ? read.text_at("labelSelector")
                                  : read.find("labelSelector") != nullptr ? read.text_at("apiVersion")
-                                 : read.text_at("kind") == "Pod"         ? "pods"
                                                                          : "lists";
   return pvg::concat({read.text_at("namespace"), " ", group});
 }
@@ -66,6 +76,7 @@ std::vector<std::string> get_arguments(std::span<const pvg::Value> reads) {
   std::vector<std::string> words = first.find("name") != nullptr ? types : std::vector{pvg::join(types, ",")};
   if (first.find("name") != nullptr) words.emplace_back("--ignore-not-found");
   if (first.find("labelSelector") != nullptr) words.insert(words.end(), {"-l", std::string(first.text_at("labelSelector"))});
+  if (first.text_at("kind") != "Pod") words.emplace_back("--show-managed-fields");
   words.insert(words.begin(), "get");
   words.insert(words.end(), {"-o", "json"});
   return words;
@@ -79,21 +90,17 @@ std::string kubectl_type(std::string_view api_version, std::string_view kind) {
 }
 
 std::vector<pvg::Value> requested_reads(const pravegagen::Result& step) {
-  std::vector<pvg::Document> documents;
-  pvg::Diagnostics none;
-  read_documents({"<step>", std::string(step.output())}, 0, documents, none);
-  if (documents.empty()) return {};
-  const pvg::Value::List& reads = items(at(documents.front().root, "reads"));
+  const pvg::Value root = parsed_step(step);
+  const pvg::Value::List& reads = items(at(root, "reads"));
   std::vector<pvg::Value> out(reads.begin(), reads.end());
   return out;
 }
 
 Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get, Inputs& live) {
-  constexpr std::string_view kEmptyList = R"({"apiVersion": "v1", "kind": "List", "items": []})";
   for (auto begin = reads.begin(); begin != reads.end();) {
     const auto end = std::find_if(begin, reads.end(), [&](const pvg::Value& read) { return call_key(read) != call_key(*begin); });
     const bool is_pods = begin->text_at("kind") == "Pod";
-    const bool is_optional = begin->find("labelSelector") != nullptr || (is_pods && options.replace.empty());
+    const bool is_optional = is_pods ? options.replace.empty() : begin->find("labelSelector") != nullptr;
     std::string& text = live.texts.emplace_back();
     if (Failure failure = get(std::string(begin->text_at("namespace")), get_arguments({begin, end}), is_optional, text)) {
       if (!is_optional) return failure;
@@ -104,6 +111,25 @@ Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Opt
     // The library merges all answers, so the first one can contain the objects of the whole call.
     for (std::string_view answer = text; begin != end; ++begin, answer = kEmptyList)
       live.list.push_back({std::string(begin->text_at("id")), answer});
+  }
+  return std::nullopt;
+}
+
+Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, const KubectlGet& get, Inputs& live) {
+  options.format = pravegagen::Format::json;
+  const pvg::Value step = parsed_step(pravegagen::next(live.list, resources.list, options));
+  std::vector<pvg::Value> reads;
+  for (const pvg::Value& read : items(at(step, "reads"))) {
+    if (read.text_at("labelSelector") == pvg::kIndependentPodSelector) reads.push_back(read);
+  }
+  if (reads.empty()) return std::nullopt;
+  if (Failure failure = answer_reads(reads, options, get, live)) return failure;
+  if (at(parsed_step(pravegagen::next(live.list, resources.list, options)), "plan") != at(step, "plan")) return std::nullopt;
+  // The pods do not affect the plan, and there can be more of them than the other actions can parse.
+  for (std::size_t i = 1; i <= reads.size(); ++i) {
+    pravegagen::Input& answer = live.list[live.list.size() - i];
+    answer = {answer.name, kEmptyList};
+    live.texts.pop_back();
   }
   return std::nullopt;
 }

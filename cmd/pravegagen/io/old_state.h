@@ -26,6 +26,9 @@ using KubectlGet =
 [[nodiscard]] Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get,
                                    Inputs& live);
 
+// Call this after answer_reads(). If the plan would delete an object that a pod of another application references, it adds those pods.
+[[nodiscard]] Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, const KubectlGet& get, Inputs& live);
+
 // Whether --old, --live or --from-cluster is given. Throws UsageError for several of them.
 [[nodiscard]] bool has_old_state(const Arguments& arguments);
 

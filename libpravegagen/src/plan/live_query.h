@@ -46,6 +46,16 @@ inline constexpr std::string_view kManagedSelector = "app.kubernetes.io/managed-
 
 // A plan uses pods to recognize a server that is down. Only a plan that replaces a pod requires them.
 inline constexpr ListedKind kPodKind = {"v1", "Pod", "pods"};
+// A namespace can have thousands of unrelated pods. The first selector matches our Jobs and the servers in hardened mode. The others match
+// the remaining servers, by labels that a custom resource cannot override.
+inline constexpr auto kPodSelectors = std::to_array<std::string_view>({
+    kManagedSelector,
+    "component in (bookie,pravega-controller,pravega-segmentstore),app.kubernetes.io/managed-by!=pravegagen",
+    "kind=ZookeeperMember,app.kubernetes.io/managed-by!=pravegagen",
+});
+// These pods belong to no StatefulSet or Deployment. They are read only before a plan deletes an object that they could reference.
+inline constexpr std::string_view kIndependentPodSelector =
+    "!pod-template-hash,!statefulset.kubernetes.io/pod-name,app.kubernetes.io/managed-by!=pravegagen";
 
 // The objects to read from one namespace.
 struct LiveQuery {

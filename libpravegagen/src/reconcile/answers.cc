@@ -26,6 +26,11 @@ Value read_value(std::string id, const Read& request) {
   return out;
 }
 
+std::string read_id(const Read& request) {
+  return concat({request.api_version, "/", request.kind, "/", request.namespace_, "/", request.name,
+                 request.kind == kPodKind.kind ? request.label_selector : ""});
+}
+
 }  // namespace
 
 Answers::Answers(const std::vector<Source>& sources, std::size_t begin, Diagnostics& diagnostics)
@@ -64,7 +69,7 @@ void Answers::parse(Answer& answer) {
 }
 
 void Answers::read(const Read& request, Snapshot& snapshot) {
-  std::string id = concat({request.api_version, "/", request.kind, "/", request.namespace_, "/", request.name});
+  std::string id = read_id(request);
   const auto found = answers_.find(id);
   if (found == answers_.end()) {
     snapshot.missing.push_back(read_value(std::move(id), request));
@@ -82,11 +87,42 @@ void Answers::read(const Read& request, Snapshot& snapshot) {
   snapshot.is_forbidden = code == kForbidden || code == kUnauthorized;
 }
 
+// A client that ignores the selectors returns each pod several times.
+void Answers::read_pods(std::string_view namespace_, Snapshot& snapshot) {
+  std::vector<ComparedObject> all = std::exchange(snapshot.objects, {});
+  for (const std::string_view selector : kPodSelectors) {
+    read({kPodKind.api_version, kPodKind.kind, namespace_, {}, Tolerate::nothing, selector}, snapshot);
+    if (snapshot.objects.empty()) continue;
+    const ObjectIndex known(all);
+    std::erase_if(snapshot.objects, [&](const ComparedObject& pod) { return known.find(pod) != nullptr; });
+    for (ComparedObject& pod : std::exchange(snapshot.objects, {})) all.push_back(std::move(pod));
+  }
+  snapshot.objects = std::move(all);
+}
+
+void Answers::read_users(const std::vector<ObjectDifference>& differences, Snapshot& snapshot) {
+  std::vector<std::string> done;
+  for (const ObjectDifference& difference : differences) {
+    const ComparedObject& object = difference.object;
+    const bool is_usable =
+        object.kind == "ConfigMap" || object.kind == "Secret" || object.kind == "Service" || object.kind == "ServiceAccount";
+    if (difference.kind != ChangeKind::removed || !is_usable || std::ranges::count(done, object.namespace_) > 0) continue;
+    const Read request{kPodKind.api_version,   kPodKind.kind, object.namespace_, {}, Tolerate::not_found_or_forbidden,
+                       kIndependentPodSelector};
+    // A long answer is a list and not a failure. Parsing it is expensive, and unnecessary unless it contains the name.
+    constexpr std::size_t kLong = 65536;
+    if (const std::string_view answer = text(read_id(request)); answer.size() > kLong && answer.find(object.name) == std::string_view::npos)
+      continue;
+    read(request, snapshot);
+    done.push_back(object.namespace_);
+  }
+}
+
 void Answers::read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot) {
   for (const LiveQuery& query : live_queries(rendered)) {
     if (query.lists) {
       for (const ListedKind& kind : kListedKinds) read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
-      read({kPodKind.api_version, kPodKind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
+      read_pods(query.namespace_, snapshot);
       for (const ListedKind& kind : kOptionalKinds) {
         read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::not_found_or_forbidden, kManagedSelector}, snapshot);
       }

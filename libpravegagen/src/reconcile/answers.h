@@ -45,6 +45,12 @@ class Answers {
 
   void read(const Read& request, Snapshot& snapshot);
 
+  // Reads the pods of the servers and of our Jobs.
+  void read_pods(std::string_view namespace_, Snapshot& snapshot);
+
+  // Reads the pods of other applications that could reference an object which the differences remove.
+  void read_users(const std::vector<ObjectDifference>& differences, Snapshot& snapshot);
+
   // Reads everything that a plan for the rendered objects needs.
   void read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot);
 

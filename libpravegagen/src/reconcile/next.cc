@@ -145,6 +145,9 @@ class Stepper {
     Plan plan{filled_differences(state.before, state.after)};
     reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, progress_);
     if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
+    reconcile::Snapshot users;
+    input_.seen.answers.read_users(plan.differences, users);
+    for (ComparedObject& pod : users.objects) state.context.push_back(std::move(pod));
     complete_plan(input_.sources, options, input_.run, OldState::live, state, plan, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     std::vector<Stage>& stages = plan.stages.stages;
@@ -152,7 +155,8 @@ class Stepper {
     // A requested restart needs no approval, but it does not approve other changes to the pods.
     const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
     const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
-    NextStep out = first_step(plan.stages, input_.requires_approval && !is_requested);
+    NextStep out =
+        users.is_complete() ? first_step(plan.stages, input_.requires_approval && !is_requested) : incomplete_step(std::move(users));
     if (out.state == State::done) out.message = std::move(tolerated.description);
     out.plan = plan_value(plan);
     return out;

@@ -50,8 +50,9 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
     answers.read({"v1", "Namespace", {}, name, Tolerate::not_found_or_forbidden}, snapshot);
     for (const std::string_view kind : {"StatefulSet", "Deployment"})
       answers.read({"apps/v1", kind, name, {}, Tolerate::nothing}, snapshot);
-    for (const std::string_view kind : {"Service", "ConfigMap", "PersistentVolumeClaim", "Pod"})
+    for (const std::string_view kind : {"Service", "ConfigMap", "PersistentVolumeClaim"})
       answers.read({"v1", kind, name, {}, Tolerate::nothing}, snapshot);
+    answers.read_pods(name, snapshot);
   }
   Value::List reads = snapshot.missing;
   Value::List steps;
