@@ -21,7 +21,8 @@ CelChange resource_rule(std::string_view at, const std::string& rule, std::strin
           std::move(message), true};
 }
 
-// A rollback of an unfinished upgrade is recognized by the status.
+// A rollback of an unfinished upgrade is recognized by the status. Our operator, which sets observedGeneration, reports only a version that
+// has run, so any version from that one on is admitted.
 CelChange no_downgrade(std::string_view at) {
   constexpr std::string_view kThreeNumbers = R"([0-9]+\\.[0-9]+\\.[0-9]+)";
   std::string rule;
@@ -32,13 +33,17 @@ CelChange no_downgrade(std::string_view at) {
     path += concat({".", part});
     is_unset();
   }
-  const auto numbers = [&](std::string_view whose) {
-    return concat({"[", whose, path, ".find('", kThreeNumbers, "').split('.').map(n, int(n))]"});
+  const auto numbers = [&](std::string_view version) {
+    return concat({"[", version, ".find('", kThreeNumbers, "').split('.').map(n, int(n))]"});
+  };
+  const auto is_at_least = [&](std::string_view old) {
+    return concat({"!", old, ".matches('^v?", kThreeNumbers, "') || ", numbers("self" + path), ".all(new, ", numbers(old),
+                   ".all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"});
   };
   rule += concat({"has(oldSelf.status) && has(oldSelf.status.currentVersion) && self", path, " == oldSelf.status.currentVersion || !self",
-                  path, ".matches('^v?", kThreeNumbers, "') || !oldSelf", path, ".matches('^v?", kThreeNumbers, "') || ", numbers("self"),
-                  ".all(new, ", numbers("oldSelf"),
-                  ".all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2])))"});
+                  path, ".matches('^v?", kThreeNumbers, "') || ", is_at_least("oldSelf" + path),
+                  " || has(oldSelf.status) && has(oldSelf.status.observedGeneration) && (!has(oldSelf.status.currentVersion) || ",
+                  is_at_least("oldSelf.status.currentVersion"), ")"});
   return resource_rule(at, rule, "downgrades are not supported, because an older version might not read data written by a newer one");
 }
 

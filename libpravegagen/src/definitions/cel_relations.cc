@@ -59,7 +59,8 @@ std::string cel_of(std::string_view expression, Product product, const std::vect
 
 // The renderer replaces the server's default of these (resolve/derived_settings.cc).
 bool is_derived(std::string_view key) {
-  return key == "gcWaitTime" || key == "minorCompactionInterval" || key == "majorCompactionInterval";
+  return key == "gcWaitTime" || key == "minorCompactionInterval" || key == "majorCompactionInterval" ||
+         key == "durablelog.checkpoint.commit.count.min";
 }
 
 // The option, under its former name first, else the default.

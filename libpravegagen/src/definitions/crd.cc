@@ -70,7 +70,7 @@ Value status_schema(bool is_zookeeper) {
   Value properties = Value::map({{"observedGeneration", Value::map({{"type", "integer"}, {"format", "int64"}})},
                                  {"pravegagen", memory},
                                  {"conditions", std::move(conditions)},
-                                 {"currentVersion", text()},
+                                 {"currentVersion", Value::map({{"type", "string"}, {"maxLength", std::int32_t{256}}})},
                                  {"targetVersion", text()},
                                  {"replicas", number()},
                                  {"readyReplicas", number()},
@@ -133,7 +133,9 @@ Value columns_of(const Definition& definition, SchemaText detail) {
 Value subresources_of(const Definition& definition) {
   Value out = Value::map({{"status", Value(Value::Map())}});
   if (definition.scales) {
-    out.set("scale", Value::map({{"specReplicasPath", ".spec.replicas"}, {"statusReplicasPath", ".status.replicas"}}));
+    out.set("scale", Value::map({{"specReplicasPath", ".spec.replicas"},
+                                 {"statusReplicasPath", ".status.replicas"},
+                                 {"labelSelectorPath", ".status.pravegagen.selector"}}));
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "execution/writes.h"
 #include "model/checksum.h"
 #include "program/kinds.h"
 #include "program/metadata.h"
@@ -34,10 +35,12 @@ void collect_inputs(GroupPass& pass) {
   std::string specs = compact_json(config);
   const auto add = [&](const Value& document) { pass.sources.push_back({resource_title(document), compact_json(document)}); };
   for (const GroupMember& member : pass.group) {
-    const Value document = input_document(member.resource);
-    const Value& spec = at(document, "spec");
-    add(document);
+    Value document = input_document(member.resource);
+    const Value spec = at(document, "spec");
     specs += concat({metadata_text(document, "uid"), compact_json(spec)});
+    // Only the operator uses this field. It is part of the digest, because the digests that are stored in clusters include it.
+    if (Value* pravega = document.find("spec")->find("pravega")) pravega->erase("rollbacktimeout");
+    add(document);
     for (const ComparedObject& map : pass.space.objects) {
       const bool is_named =
           map.name == trim(spec.text_at("envVars")) || map.name == trim(at(spec, "pravega").text_at("segmentStoreEnvVars"));
@@ -57,6 +60,10 @@ void collect_inputs(GroupPass& pass) {
 std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one) {
   return concat({one.location ? pass.sources[one.location->source].name + ": " : "", one.path.text(), one.path.empty() ? "" : ": ",
                  one.message, " [", code_text(one.code), "]", one.hint.empty() ? "" : ". Hint: ", one.hint});
+}
+
+Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message) {
+  return Value::map({{"object", reference_value(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
 }
 
 NextStep invalid_step(const GroupPass& pass) {

@@ -36,6 +36,13 @@ void collect_inputs(GroupPass& pass);
 
 [[nodiscard]] std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one);
 
+[[nodiscard]] Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message);
+
+// Returns the error of the previous step's write, or an empty string.
+[[nodiscard]] inline std::string_view write_failure(const GroupPass& pass) {
+  return pass.space.answers.text("failure/" + group_id(pass.group));
+}
+
 [[nodiscard]] inline NextStep blocked_step(std::string reason, std::string message) {
   return {.state = State::blocked, .reason = std::move(reason), .message = std::move(message)};
 }

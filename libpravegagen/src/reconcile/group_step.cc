@@ -15,10 +15,6 @@ namespace pvg::reconcile {
 
 namespace {
 
-Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message) {
-  return Value::map({{"object", reference_value(resource)}, {"type", type}, {"reason", reason}, {"message", message}});
-}
-
 // An upstream operator that starts again drops our status fields, or restores its finalizer.
 std::optional<NextStep> yield_to_upstream(const GroupPass& pass) {
   for (const GroupMember& member : pass.group) {
@@ -91,6 +87,8 @@ void report(const GroupPass& pass, NextStep& step) {
 
 NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
   GroupPass pass{group, space, space.answers.progress("progress/" + group_id(group)), space.objects};
+  const std::int64_t failed_reads = integer_at(pass.progress, {"failedReads"});
+  pass.progress.erase("failedReads");
   if (std::optional<NextStep> out = yield_to_upstream(pass)) return std::move(*out);
   const bool is_paused = std::ranges::count(annotation_values(group, "paused"), "true") > 0;
   const bool is_deleting = std::ranges::any_of(group, [](const GroupMember& member) { return is_being_deleted(member.resource); });
@@ -105,16 +103,21 @@ NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
   if (out.state == State::read) return out;
   if (out.reason == "ReadFailed") {
     out.progress = pass.progress;
-    if (out.state == State::wait) return out;
+    constexpr std::int64_t kSilentRetries = 5;
+    out.progress.set("failedReads", failed_reads + 1);
+    if (out.state == State::wait && failed_reads < kSilentRetries) return out;
+    out.state = State::blocked;
   }
-  if (is_paused) out.writes = {};
+  if (is_paused) out.writes = out.events = {};
   if (is_paused && out.state != State::done) pause(pass, out);
   // These writes change the resources, so they cannot follow a write of the status.
   if (out.state == State::write && out.action.is_null()) return out;
-  const std::string_view failure = space.answers.text("failure/" + group_id(group));
+  const std::string_view failure = write_failure(pass);
   if (out.state == State::write && !failure.empty()) {
     out.reason = "WriteFailed";
     out.message += concat({" failed: ", failure});
+  } else if (out.has_repairs && !failure.empty()) {
+    out.message = concat({"A repair has failed: ", failure, ". ", out.message});
   }
   report(pass, out);
   return out;

@@ -8,6 +8,7 @@
 #include "reconcile/group_pass.h"
 #include "reconcile/next.h"
 #include "reconcile/ownership.h"
+#include "reconcile/repair.h"
 #include "reconcile/requests.h"
 #include "reconcile/resource_status.h"
 #include "text/trim.h"
@@ -57,11 +58,20 @@ NextStep request_step(Value::List marks, NextStep planned) {
           .action = action,
           .writes = std::move(marks),
           .components = std::move(components),
-          .miscounted = std::move(planned.miscounted)};
+          .shortfalls = std::move(planned.shortfalls)};
 }
 
-// Returns the new status.pravegagen of a member. None of it describes a plan.
-Value record_for(const GroupPass& pass, const GroupMember& member, const NextStep& step, bool is_settled, const Value& handled) {
+// The scale subresource reports this selector to a HorizontalPodAutoscaler.
+Value scale_selector(const Value& resource) {
+  const std::string_view kind = resource.text_at("kind");
+  if (kind == "PravegaCluster") return {};
+  return concat(
+      {kind == "ZookeeperCluster" ? "kind=ZookeeperMember,app=" : "component=bookie,bookkeeper_cluster=", metadata_text(resource, "name")});
+}
+
+// Returns the new status.pravegagen of a member.
+Value record_for(const GroupPass& pass, const GroupMember& member, const std::vector<ComparedObject>& rendered, const NextStep& step,
+                 bool is_settled, const Value& handled) {
   Value record = at(member.resource, {"status", "pravegagen"});
   const bool is_done = step.state == State::done;
   Value::List servers;
@@ -70,6 +80,10 @@ Value record_for(const GroupPass& pass, const GroupMember& member, const NextSte
   record.set("uses", std::move(servers));
   record.set("input", is_settled || is_done ? Value(pass.input_digest) : Value());
   record.set("handled", handled);
+  record.set("selector", scale_selector(member.resource));
+  record.set("objects", inventory_of(member.resource, rendered, pass.live, is_done));
+  record.set("approval", step.approval);
+  if (is_done || !is_settled) record.find("approval")->erase("scope");
   if (is_done) record.set("tolerated", step.tolerated);
   erase_if(record.members(), [](const Member& entry) { return entry.value.empty(); });
   return record;
@@ -83,7 +97,7 @@ NextStep update_group(GroupPass& pass) {
   if (std::ranges::any_of(pass.group, [](const GroupMember& one) {
         return has_our_status(one.resource) && at(one.resource, {"status", "observedGeneration"}).is_null();
       })) {
-    return blocked_step("OutdatedCRD", "The installed CRD cannot store the status. Apply the output of `pravegagen crd`");
+    return blocked_step("OutdatedCRD", "The installed CRD cannot store the status. Replace it with the CRD from the operator's Helm chart");
   }
   collect_inputs(pass);
   CompileOptions options;
@@ -96,13 +110,9 @@ NextStep update_group(GroupPass& pass) {
   for (const GroupMember& member : pass.group) requests.push_back(requests_of(member.resource, pass.space.answers, snapshot));
   if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
   pass.live = std::move(snapshot.objects);
-  if (const std::string conflict = set_owners(rendered, pass.live); !conflict.empty()) {
-    return {
-        .state = State::wait, .reason = "Conflict", .message = conflict + ". Wait until that object is deleted, or rename the resource"};
-  }
+  const std::string conflict = set_owners(rendered, pass.live);
   const ObjectIndex index(pass.live);
   const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
-  if (std::optional<NextStep> out = await_pravega(pass, rendered, runs)) return std::move(*out);
   // A settled cluster has matched this input before, so nobody has requested a new difference. A cluster that runs before pravegagen has
   // recorded anything about it counts as settled, so that it does not restart just because of the new operator.
   bool is_settled = true;
@@ -115,26 +125,42 @@ NextStep update_group(GroupPass& pass) {
                                                           : is_running && annotation_values(pass.group, "mode").empty());
     if (has_record(pass.group[i]) && is_running) add_pending_requests(resource, requests[i], options.restart, options.replace);
   }
+  // A plan whose writes succeed reaches its next wait within moments, and it can be in the middle of recreating an object.
+  const auto with_repairs = [&](NextStep step) {
+    if (step.shortfalls.is_null()) step.shortfalls = shortfalls_of(rendered, pass.live);
+    if (!step.shortfalls.empty() && (step.state != State::write || !write_failure(pass).empty()))
+      add_repairs(pass, rendered, is_settled && std::ranges::all_of(pass.group, has_record), step);
+    return step;
+  };
+  if (!conflict.empty()) {
+    return with_repairs(
+        {.state = State::wait, .reason = "Conflict", .message = conflict + ". Wait until that object is deleted, or rename the resource"});
+  }
+  if (std::optional<NextStep> out = await_pravega(pass, rendered, runs)) return with_repairs(std::move(*out));
+  if (std::string scaler = is_settled ? competing_autoscaler(rendered, pass.live) : ""; !scaler.empty())
+    return with_repairs(blocked_step("Conflict", std::move(scaler)));
   options.accepted = annotation_values(pass.group, "accept");
   Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
   Value::List restarts = restart_marks(options.restart, rendered, pass.live);
-  NextInput input{pass.sources, options, run, std::move(rendered), observation_of(pass), pass.progress};
+  NextInput input{pass.sources, options, run, rendered, observation_of(pass), pass.progress};
   if (!is_settled && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
   input.tolerated = recorded(pass.group.front().resource, "tolerated");
   input.requires_approval = is_settled;
+  input.approval = recorded(pass.group.front().resource, "approval");
   input.approvals = annotation_values(pass.group, "approve");
   if (!options.restart.empty() || !options.replace.empty()) input.request_id = compact_json(requests);
   NextStep out = next_step(std::move(input), pass.diagnostics);
-  if (pass.diagnostics.has_errors()) return invalid_step(pass);
-  if (out.state == State::read || out.reason == "DataLoss" || out.reason == "Forbidden") return out;
+  if (pass.diagnostics.has_errors()) return with_repairs(invalid_step(pass));
+  if (out.state == State::read || out.reason == "ReadFailed") return out;
+  if (!at(out.plan, "blockers").empty()) return with_repairs(std::move(out));
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
     const GroupMember& member = pass.group[i];
     const bool is_new = !has_record(member);
     const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_finished_plan);
-    pass.records.push_back(record_for(pass, member, out, is_settled, handled));
+    pass.records.push_back(record_for(pass, member, rendered, out, is_settled, handled));
   }
   if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out));
-  if (out.state != State::done) return out;
+  if (out.state != State::done) return with_repairs(std::move(out));
   out.progress = {};  // From here on, the status records what is complete.
   out.writes = std::move(marks);
   return out;

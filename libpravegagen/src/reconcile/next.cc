@@ -11,6 +11,7 @@
 #include "plan/owners.h"
 #include "plan/restart.h"
 #include "program/metadata.h"
+#include "reconcile/approval.h"
 #include "reconcile/resource_status.h"
 #include "reconcile/tolerance.h"
 #include "text/trim.h"
@@ -70,12 +71,13 @@ class Stepper {
 
   NextStep step() {
     const std::string_view origin = find_origin(input_.seen.live, input_.rendered);
-    std::vector<std::string> miscounted = miscounted_components();
+    Value shortfalls = reconcile::shortfalls_of(input_.rendered, input_.seen.live);
     reconcile::note_stored_content(input_.seen.live, progress_);
     std::optional<NextStep> out = plan_.tasks().empty() && progress_.find("completes") == nullptr ? std::nullopt : continue_plan();
     if (!out || is_due_for_new_plan(*out)) out = start_plan();
     out->origin = origin;
-    out->miscounted = std::move(miscounted);
+    out->shortfalls = std::move(shortfalls);
+    out->approval = std::move(input_.approval);
     if (out->state == State::read) return std::move(*out);
     if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
     progress_.set("execution", out->state == State::done ? Value() : plan_.saved());
@@ -86,17 +88,6 @@ class Stepper {
   }
 
  private:
-  [[nodiscard]] std::vector<std::string> miscounted_components() const {
-    const ObjectIndex live(input_.seen.live);
-    std::vector<std::string> out;
-    for (const ComparedObject& object : input_.rendered) {
-      if (!is_workload(object) || !replicas_of(object)) continue;
-      const ComparedObject* same = live.find(object);
-      if (same == nullptr || replicas_of(*same) != replicas_of(object)) out.emplace_back(component_text(object.node->component));
-    }
-    return out;
-  }
-
   [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
   [[nodiscard]] bool has_requests() const {
     return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
@@ -143,8 +134,10 @@ class Stepper {
     PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), options, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
-    reconcile::Tolerated tolerated = reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, progress_);
-    if (tolerated.is_replica_count) return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description)};
+    reconcile::Tolerated tolerated =
+        reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, input_.tolerated, progress_);
+    if (tolerated.is_replica_count)
+      return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description), .is_count_contested = true};
     reconcile::Snapshot users;
     input_.seen.answers.read_users(plan.differences, users);
     for (ComparedObject& pod : users.objects) state.context.push_back(std::move(pod));
@@ -155,19 +148,21 @@ class Stepper {
     // A requested restart needs no approval, but it does not approve other changes to the pods.
     const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
     const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
-    NextStep out =
-        users.is_complete() ? first_step(plan.stages, input_.requires_approval && !is_requested) : incomplete_step(std::move(users));
+    NextStep out = users.is_complete() ? first_step(plan, input_.requires_approval && !is_requested) : incomplete_step(std::move(users));
     if (out.state == State::done) out.message = std::move(tolerated.description);
     out.plan = plan_value(plan);
     return out;
   }
 
-  NextStep first_step(const Stages& plan, bool requires_approval) {
+  NextStep first_step(const Plan& planned, bool requires_approval) {
+    const Stages& plan = planned.stages;
     if (!plan.blockers.empty()) {
       const Blocker& first = plan.blockers.front();
       const bool loses_data = first.risk == Risk::data_loss;
       return {.state = State::blocked,
-              .reason = loses_data ? "DataLoss" : "Forbidden",
+              .reason = loses_data                           ? "DataLoss"
+                        : first.code == Code::foreign_object ? "Conflict"
+                                                             : "Forbidden",
               .message = concat(
                   {first.object, ": ", first.message, " [", loses_data ? first.name() : code_text(first.code), "]. Hint: ", first.hint})};
     }
@@ -175,16 +170,9 @@ class Stepper {
       progress_.set("finished", true);
       return {};
     }
-    const auto restarts = std::ranges::find_if(plan.stages, [](const Stage& stage) { return stage.risk != Risk::none; });
-    if (requires_approval && restarts != plan.stages.end() && std::ranges::count(input_.approvals, rendered_digest_) == 0) {
-      return {
-          .state = State::blocked,
-          .reason = "ApprovalRequired",
-          .message = concat(
-              {"No spec has changed, but the objects differ from what this version of pravegagen renders. The update includes this stage: ",
-               restarts->title, " [", risk_label(restarts->risk),
-               "]. To start it, set the annotation pravegagen.io/approve=", rendered_digest_})};
-    }
+    std::string request =
+        requires_approval ? reconcile::missing_approval(planned, rendered_digest_, input_.approvals, input_.approval) : "";
+    if (!request.empty()) return {.state = State::blocked, .reason = "ApprovalRequired", .message = std::move(request)};
     progress_.set("planned", input_.seen.now);
     plan_.start(plan);
     std::optional<NextStep> out = continue_plan();

@@ -23,9 +23,10 @@ struct NextInput {
   Value progress;
 
   std::vector<Stage> checks = {};  // These stages follow the plan.
-  Value tolerated = {};            // The initial value of NextStep::tolerated.
-  bool requires_approval = false;  // A change that restarts pods is blocked unless the digest of the rendered objects is approved.
+  Value tolerated = {};            // The value of NextStep::tolerated when the cluster last matched its input.
+  bool requires_approval = false;  // A change that restarts pods is blocked unless it is approved.
   std::vector<std::string> approvals = {};
+  Value approval = {};          // The initial value of NextStep::approval.
   std::string request_id = {};  // If it changes, the options `restart` and `replace` act again.
 };
 

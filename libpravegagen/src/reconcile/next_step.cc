@@ -4,7 +4,10 @@
 #include <chrono>
 #include <utility>
 
+#include "compare/workload_change.h"
 #include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "reconcile/resource_groups.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 
@@ -13,6 +16,19 @@ namespace pvg::reconcile {
 NextStep incomplete_step(Snapshot snapshot) {
   if (!snapshot.missing.empty()) return {.state = State::read, .reads = std::move(snapshot.missing)};
   return {.state = snapshot.is_forbidden ? State::blocked : State::wait, .reason = "ReadFailed", .message = std::move(snapshot.failure)};
+}
+
+Value shortfalls_of(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  const ObjectIndex index(live);
+  Value out;
+  for (const ComparedObject& object : rendered) {
+    const ComparedObject* same = index.find(object);
+    const bool is_miscounted = same != nullptr && is_workload(object) && replicas_of(object) && replicas_of(*same) != replicas_of(object);
+    if (!is_miscounted && (same != nullptr || object.kind == "Job")) continue;
+    out.set(resource_title(object.node->origin->root),
+            title_of(object) + (is_miscounted ? " does not have the replica count of the spec" : " is missing"));
+  }
+  return out;
 }
 
 Value step_value(NextStep step) {

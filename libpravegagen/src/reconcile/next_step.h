@@ -27,14 +27,20 @@ struct NextStep {
 
   std::vector<std::string> components = {};  // The components of the current and all later stages. An empty name stands for all.
   std::int64_t waited_seconds = 0;           // For how long a wait has made no progress.
-  std::vector<std::string> miscounted = {};  // The components with a workload that is missing or has the wrong replica count.
-  bool is_stalled = false;                   // The operator has reported the condition Stalled.
-  bool has_finished_plan = false;            // A plan for this input is complete, including any requested restart or replacement.
-  Value tolerated = {};                      // The digests of the tolerated differences (tolerance.h).
+  Value shortfalls = {};    // For each resource that lacks an object or has a wrong replica count, the description of one such problem.
+  bool is_stalled = false;  // The operator has reported the condition Stalled.
+  bool has_finished_plan = false;   // A plan for this input is complete, including any requested restart or replacement.
+  Value tolerated = {};             // The digests of the tolerated differences (tolerance.h).
+  Value approval = {};              // The record of the last approval (approval.h).
+  bool has_repairs = false;         // Some of the writes are not part of the plan (repair.h).
+  bool is_count_contested = false;  // Another program changes a replica count in every update.
 };
 
 // Returns the step for a snapshot that is not complete.
 [[nodiscard]] NextStep incomplete_step(Snapshot snapshot);
+
+// Returns the value of NextStep::shortfalls.
+[[nodiscard]] Value shortfalls_of(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
 
 [[nodiscard]] Value step_value(NextStep step);
 

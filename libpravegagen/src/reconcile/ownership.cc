@@ -50,11 +50,11 @@ bool serves_other_namespace(const ComparedObject& rendered, const ComparedObject
          served_namespace(live.tree) != served_namespace(rendered.tree);
 }
 
+}  // namespace
+
 bool is_owned_by_origin(const ComparedObject& rendered, const ComparedObject& live) {
   return controller_reference(live.tree).text_at("uid") == metadata_text(rendered.node->origin->root, "uid");
 }
-
-}  // namespace
 
 std::string upstream_operator(const Value& resource, const std::vector<ComparedObject>& deployments) {
   const std::string kind = lower_case(resource.text_at("kind"));
@@ -90,10 +90,11 @@ bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedO
 
 std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
   const ObjectIndex index(live);
+  std::string conflict;
   for (ComparedObject& object : rendered) {
     const ComparedObject* same = index.find(object);
     if (same != nullptr && serves_other_namespace(object, *same)) {
-      return concat({object.kind, "/", object.name, " is used by namespace ", served_namespace(same->tree)});
+      conflict = concat({object.kind, "/", object.name, " is used by namespace ", served_namespace(same->tree)});
     }
     if (object.namespace_.empty() || is_data(object)) continue;
     const Value current = same == nullptr ? Value() : same->tree;
@@ -111,8 +112,9 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
         continue;
       }
       if (!controller.is_null()) {
-        return concat({object.kind, "/", object.name, " belongs to ", controller.text_at("kind"), "/", controller.text_at("name"),
-                       " with UID ", controller.text_at("uid")});
+        conflict = concat({object.kind, "/", object.name, " belongs to ", controller.text_at("kind"), "/", controller.text_at("name"),
+                           " with UID ", controller.text_at("uid")});
+        continue;
       }
       Value owner = reference_value(object.node->origin->root);
       owner.erase("namespace");
@@ -123,7 +125,7 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
     }
     object.tree.find("metadata")->set("ownerReferences", std::move(owners));
   }
-  return {};
+  return conflict;
 }
 
 void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {

@@ -15,6 +15,9 @@ namespace pvg::reconcile {
 // Returns whether a resource has the finalizer, the status, the workloads or the volumes of an upstream operator.
 [[nodiscard]] bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedObject>& objects);
 
+// Returns whether the resource that the first object was rendered from controls the live object.
+[[nodiscard]] bool is_owned_by_origin(const ComparedObject& rendered, const ComparedObject& live);
+
 // Makes each resource the owner of its rendered objects, so that Kubernetes deletes them with it. Volumes get no owner. Returns a
 // description of a live object that another owner controls, or an empty string.
 [[nodiscard]] std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);

@@ -7,6 +7,7 @@
 
 #include "operations/live_fields.h"
 #include "program/metadata.h"
+#include "reconcile/resource_groups.h"
 #include "resources/object_names.h"
 #include "status/cluster_status.h"
 #include "status/cluster_status_text.h"
@@ -35,7 +36,8 @@ ClusterStatus health_of(const Value& resource, const std::vector<ComparedObject>
 std::int64_t timeout_minutes(const Value& resource) {
   constexpr std::int64_t kDefault = 10;
   const std::int64_t minutes =
-      std::max(integer_at(resource, {"spec", "upgradeTimeout"}), integer_at(resource, {"spec", "pravega", "rollbackTimeout"}));
+      std::max({integer_at(resource, {"spec", "upgradeTimeout"}), integer_at(resource, {"spec", "pravega", "rollbacktimeout"}),
+                integer_at(resource, {"spec", "pravega", "rollbackTimeout"})});
   return minutes > 0 ? minutes : kDefault;
 }
 
@@ -47,13 +49,21 @@ bool has_failed_for_long(const Value& resource, std::string_view now) {
   return time - seconds_of(reconciling.text_at("lastTransitionTime")).value_or(time) >= timeout_minutes(resource) * 60;
 }
 
+const Finding* finding_with_reason(const ClusterStatus& health, std::string_view reason) {
+  for (const Finding& finding : health.findings) {
+    if (finding.trouble.reason == reason) return &finding;
+  }
+  return nullptr;
+}
+
 // Pods often fail to start for a while, for example until an autoscaler has added a node. A rollout is therefore stalled only after the
 // timeout. Returns whether the step concerns the resource.
 bool describe_step(const NextStep& step, const Value& resource, std::string_view now, ClusterStatus& health) {
   if (step.state == State::done && health.conditions[0].holds && !step.message.empty()) health.conditions[0].message = step.message;
   const auto affects_it = [&](const std::string& component) { return affects(component, resource); };
-  if (step.state != State::done && std::ranges::any_of(step.miscounted, affects_it)) {
-    health.conditions[0] = {"Ready", false, "Updating", "A workload does not have the replica count of the spec"};
+  if (const std::string_view shortfall = step.shortfalls.text_at(resource_title(resource));
+      step.state != State::done && !shortfall.empty()) {
+    health.conditions[0] = {"Ready", false, "Updating", std::string(shortfall)};
   }
   // The next plan replaces the outdated pods, so they need no user.
   if (const Condition pods = health.conditions[2]; pods.reason == "OnDelete" && (step.state == State::wait || step.state == State::write)) {
@@ -71,6 +81,8 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
   if (step.state != State::write || step.reason == "WriteFailed") message += (message.empty() ? "" : ". ") + step.message;
   if (step.state == State::wait && is_current) {
     if (pods.holds) message += ". " + pods.message;
+    const Finding* claim = finding_with_reason(health, "Unbound");
+    if (claim != nullptr && pods.reason != "Unbound") message += concat({". ", claim->object, ": ", claim->trouble.message});
     is_stalled = step.waited_seconds >= timeout_minutes(resource) * 60;
     if (is_stalled && !pods.holds && !health.unready_pods.empty())
       message += ". Pods that are not ready: " + join(health.unready_pods, ", ");
@@ -82,6 +94,28 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
   health.conditions[1] = is_stalled ? Condition{"Reconciling"} : Condition{"Reconciling", true, reason, message};
   health.conditions[2] = is_stalled ? Condition{"Stalled", true, reason, message} : Condition{"Stalled"};
   return true;
+}
+
+// The pods show an upgrade only while an old one remains, so the previous status supplies the running version. Returns whether a rollback
+// is in progress.
+bool describe_versions(const Value& resource, bool is_changing, ClusterStatus& health) {
+  const std::string_view running = at(resource, "status").text_at("currentVersion");
+  if (health.target_version.empty()) health.target_version = health.current_version;
+  // A version becomes current when its upgrade is complete, or with the first ready pod. Until then, the CRD admits a correction.
+  if (running.empty() ? health.ready_pods.empty() : is_changing) health.current_version = running;
+  if (health.target_version == health.current_version) health.target_version.clear();
+  if (running.empty() || !is_changing) return false;
+  if (health.target_version.empty()) {
+    const std::string_view target = at(resource, "status").text_at("targetVersion");
+    return (!target.empty() && target != running) || is_condition_true(resource, "RollbackInProgress");
+  }
+  if (health.own_conditions[1].holds) return false;
+  health.own_conditions[1] = {"Upgrading", true, "Updating"};
+  for (const std::string_view reason : {"CrashLoopBackOff", "ImagePullBackOff"}) {
+    if (const Finding* pod = finding_with_reason(health, reason))
+      health.own_conditions[2] = {"Error", true, "UpgradeFailed", concat({pod->object, " update failed because of ", reason})};
+  }
+  return false;
 }
 
 // These have the form that zookeeper-operator reports.
@@ -113,13 +147,14 @@ bool affects(std::string_view component, const Value& resource) {
 Value resource_status(const Value& resource, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
   ClusterStatus health = health_of(resource, live);
   const bool is_changing = describe_step(step, resource, now, health);
-  // The version changes only when the upgrade is complete. Until then, the CRD admits a rollback to it.
-  if (const std::string_view running = at(resource, "status").text_at("currentVersion"); is_changing && !running.empty()) {
-    if (health.target_version.empty() && health.current_version != running) health.target_version = health.current_version;
-    if (health.target_version == running) health.target_version.clear();
-    health.current_version = running;
+  const bool is_rollback = describe_versions(resource, is_changing, health);
+  // Programs that were written for the upstream operators do not know the condition Stalled.
+  if (const Condition& stalled = health.conditions[2];
+      is_changing && stalled.holds && step.reason != "ApprovalRequired" && !health.own_conditions[2].holds) {
+    health.own_conditions[2] = {"Error", true, stalled.reason, stalled.message};
   }
   health.own_conditions.insert(health.own_conditions.end(), health.conditions.begin(), health.conditions.end());
+  if (resource.text_at("kind") != "ZookeeperCluster") health.own_conditions.push_back({"RollbackInProgress", is_rollback});
   Value status = operator_status(health);
   erase_if(status.find("members")->members(), [](const Member& member) { return member.value.is_null(); });
   for (Value& one : status.find("conditions")->items()) {

@@ -19,8 +19,8 @@ struct Tolerated {
   bool is_replica_count = false;  // That difference cannot be tolerated, so it blocks the plan.
 };
 
-// Removes the tolerated differences, and stores their digests in progress.tolerated.
+// Removes the tolerated fields from the differences, and stores their digests in progress.tolerated. The digests in `recorded` count too.
 [[nodiscard]] Tolerated remove_tolerated(std::vector<ObjectDifference>& differences, const std::vector<ComparedObject>& rendered,
-                                         const std::vector<ComparedObject>& live, Value& progress);
+                                         const std::vector<ComparedObject>& live, const Value& recorded, Value& progress);
 
 }  // namespace pvg::reconcile
