@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "commands/status.h"
+#include "execution/writes.h"
 #include "operations/steps.h"
+#include "plan/volume_record.h"
 #include "program/metadata.h"
 #include "reconcile/group_pass.h"
 #include "reconcile/next.h"
@@ -59,6 +61,15 @@ NextStep request_step(Value::List marks, NextStep planned) {
           .writes = std::move(marks),
           .components = std::move(components),
           .shortfalls = std::move(planned.shortfalls)};
+}
+
+void add_volume_records(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, NextStep& step) {
+  const ObjectIndex index(live);
+  for (const Action& action : record_volumes(rendered, live)) {
+    const ComparedObject* claim = index.find(named_object(action.object));
+    const auto* change = std::get_if<op::Patch>(&action.operation);
+    if (claim != nullptr && change != nullptr) step.writes.push_back(patch_write(claim->tree, change->patch));
+  }
 }
 
 // The scale subresource reports this selector to a HorizontalPodAutoscaler.
@@ -130,6 +141,7 @@ NextStep update_group(GroupPass& pass) {
     if (step.shortfalls.is_null()) step.shortfalls = shortfalls_of(rendered, pass.live);
     if (!step.shortfalls.empty() && (step.state != State::write || !write_failure(pass).empty()))
       add_repairs(pass, rendered, is_settled && std::ranges::all_of(pass.group, has_record), step);
+    if (step.writes.empty() && step.reason != "Conflict") add_volume_records(rendered, pass.live, step);
     return step;
   };
   if (!conflict.empty()) {
@@ -163,6 +175,7 @@ NextStep update_group(GroupPass& pass) {
   if (out.state != State::done) return with_repairs(std::move(out));
   out.progress = {};  // From here on, the status records what is complete.
   out.writes = std::move(marks);
+  add_volume_records(rendered, pass.live, out);
   return out;
 }
 
