@@ -57,6 +57,7 @@ nav:
       - Upgrades and rollback: upgrades.md
       - Scaling and replacing servers: scaling.md
       - Scale-down guard: guard.md
+      - Sharing a namespace: ownership.md
       - Backup, restore and uninstalling: backup.md
       - Monitoring and alerts: monitoring.md
       - Troubleshooting: troubleshooting.md

@@ -14,6 +14,7 @@
 #include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/print_result.h"
+#include "execution/writes.h"
 #include "io/admission.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
@@ -101,11 +102,27 @@ int check_replacements(Session& session, const Value& plan) {
   return kSuccess;
 }
 
+// The cluster works without the records on its PVCs, so a failure is only reported.
+void write_records(Session& session, const Value& plan) {
+  for (const Value& action : items(at(plan, "records"))) {
+    Value claim = at(action, "object");
+    claim.set("metadata", at(action, "object"));
+    const pvg::execution::Write write{pvg::execution::Write::Verb::patch, claim, with_preconditions(claim, at(action, "patch"), false)};
+    if (const Session::Reply reply = Transport(session).send({write}); reply.failure) {
+      print_note(pvg::concat({"cannot update the record on ", reference_of(claim).title(), ": ", pvg::trim(reply.errors)}));
+      return;
+    }
+  }
+}
+
 // Returns the plan that the live objects still need.
 using Replan = std::function<Value()>;
 
 int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pravegagen::Options& options, const Replan& replan) {
-  if (at(plan, "stages").empty()) return kSuccess;
+  if (at(plan, "stages").empty()) {
+    write_records(session, plan);
+    return kSuccess;
+  }
   pvg::execution::KnownContent known;
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
@@ -125,7 +142,10 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
                                       " in the meantime\nTo continue, run the same command again.");
     }
     const pvg::Stages waits = waits_for_failed_pods(execution_of(rest).tasks(), cluster);
-    if (waits.stages.empty()) break;
+    if (waits.stages.empty()) {
+      write_records(session, rest);
+      break;
+    }
     run_stages(session, stages_value(waits), false, known);
   }
   print_messages("All stages are complete.\n");
@@ -145,14 +165,18 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const auto dry_run = [&](const std::string& namespace_, const std::vector<std::string>& words, std::string_view input) {
     return session.attempt(namespace_, words, input).output;
   };
+  const auto read_live = [&](const pravegagen::Options& given, Inputs& live) {
+    if (Failure failure = answer_reads(reads, given, get, live); failure || teardown) return failure;
+    add_admitted_objects(inputs, given, dry_run, live);
+    return read_independent_pods(inputs, given, get, live);
+  };
   options.format = pravegagen::Format::json;
   const Replan replan = teardown ? Replan() : [&] {
     pravegagen::Options rest = options;
     rest.restart = rest.replace = {};
     rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
-    if (const Failure failure = answer_reads(reads, rest, get, live)) throw Stopped(kCannotReadOrWrite, *failure);
-    add_admitted_objects(inputs, rest, dry_run, live);
+    if (const Failure failure = read_live(rest, live)) throw Stopped(kCannotReadOrWrite, *failure);
     const pravegagen::Result planned = pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest);
     if (!planned.output().empty()) return parse_json(std::string(planned.output()));
     print_diagnostics(planned, arguments);
@@ -161,8 +185,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
   for (std::optional<Value> confirmed;;) {
     Inputs live;
-    if (const Failure failure = answer_reads(reads, options, get, live)) return io_failure(*failure);
-    if (!teardown) add_admitted_objects(inputs, options, dry_run, live);
+    if (const Failure failure = read_live(options, live)) return io_failure(*failure);
     pravegagen::Options update = options;
     if (teardown) update.accepted = {};  // These values belong to the teardown.
     pravegagen::Result planned = pravegagen::next(live.list, inputs.list, update);

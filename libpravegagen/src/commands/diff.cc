@@ -76,7 +76,10 @@ bool refuse_blank(const std::vector<Source>& sources, std::size_t begin, Diagnos
 std::vector<ComparedObject> read_objects(const std::vector<Source>& sources, std::size_t begin, std::size_t end, Diagnostics& diagnostics) {
   std::vector<Document> documents;
   for (std::size_t i = begin; i < end; ++i) {
-    read_documents(sources[i], static_cast<std::uint32_t>(i), documents, diagnostics);
+    // A list of all pods in a namespace is one large document.
+    constexpr std::size_t kMostNodes = 8'000'000;
+    read_documents(sources[i], static_cast<std::uint32_t>(i), documents, diagnostics,
+                   {.nodes_per_document = kMostNodes, .nodes_per_source = kMostNodes});
   }
   return live_objects(documents, diagnostics);
 }

@@ -15,6 +15,7 @@
 #include "plan/conflicts.h"
 #include "plan/teardown_checks.h"
 #include "plan/teardown_jobs.h"
+#include "plan/volume_record.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
@@ -254,6 +255,16 @@ class TeardownPlanner {
   std::vector<Action> failed_checks_;  // They delete the Jobs that can have stopped a previous teardown.
 };
 
+// The records describe the running servers, so they are written first. A remaining ensemble forgets a cluster once its data is deleted.
+void update_records(const TeardownInput& input, const std::vector<ComparedObject>& live, std::vector<Stage>& stages) {
+  std::vector<Action> patches = input.delete_data ? forget_volumes(input.objects, live) : record_volumes(input.objects, live);
+  std::vector<Action>& actions = (input.delete_data ? stages.back() : stages.front()).actions;
+  std::erase_if(patches, [&](const Action& patch) {
+    return std::ranges::any_of(actions, [&](const Action& one) { return one.object.title() == patch.object.title(); });
+  });
+  actions.insert(actions.begin(), patches.begin(), patches.end());
+}
+
 }  // namespace
 
 Stages teardown(TeardownInput input) {
@@ -264,9 +275,12 @@ Stages teardown(TeardownInput input) {
   Stages out = check_teardown(input, ownership);
   if (out.blockers.empty()) out = TeardownPlanner(input, ownership, std::move(out)).plan();
   std::vector<ComparedObject> foreign;
+  std::vector<ComparedObject> rest;
   for (const ComparedObject& object : live) {
-    if (ownership.of(object) == Relation::foreign) foreign.push_back(object);
+    const Relation relation = ownership.of(object);
+    (relation == Relation::foreign || relation == Relation::conflict ? foreign : rest).push_back(object);
   }
+  if (!out.stages.empty()) update_records(input, rest, out.stages);
   protect_foreign_objects(foreign, rendered, live, out);
   if (!out.blockers.empty()) out.stages.clear();
   return out;

@@ -177,6 +177,8 @@ std::vector<Action> record_volumes(const std::vector<ComparedObject>& rendered, 
   for (const StoredData& data : recorder.volumes().all()) {
     if (data.workload.node != nullptr) recorder.record_live(data, out);
   }
+  const LiveState state(live);
+  for (Action& action : out) action.object.uid = state.uid_of(named_object(action.object));
   return out;
 }
 

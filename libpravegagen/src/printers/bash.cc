@@ -5,6 +5,7 @@
 
 #include "compare/object_shapes.h"
 #include "compare/ownership.h"
+#include "compare/workload_change.h"
 #include "model/scripts.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -14,7 +15,6 @@ namespace pvg::bash {
 namespace {
 
 constexpr std::string_view kFunctions =
-#include "compare/workload_change.h"
 #include "shell/plan-functions.sh.inc"
     ;
 
