@@ -142,6 +142,7 @@ class RuleTest(VolumeCase):
         self.install(HARDENED)
         self.stop()
         self.strip("annotations", "labels")
+        self.cluster.patch(PVC, self.shared_claim(), {"metadata": {"labels": {"app.kubernetes.io/managed-by": "pravegagen"}}})
         self.assert_blocked({BK: {"replicas": 4}}, "PVG1918")
         self.assert_blocked({ZK: {"replicas": 1}}, "PVG1918")
         self.assertEqual([one["verdict"] for one in self.plan(CONTAINERS)["findings"]], ["notCompared"] * 3)
@@ -287,6 +288,16 @@ class NextTest(VolumeCase):
         self.finish(member_volume("30Gi", storageClassName="fast"))
         self.assertEqual({claim["spec"]["storageClassName"] for claim in self.cluster.all(PVC)}, {"fast"})
 
+    def test_claims_of_all_components_are_replaced(self) -> None:
+        def patch(name: str) -> dict:
+            return {BK: {"storage": {"ledgerVolumeClaimTemplate": volume("20Gi", storageClassName=name)}}, **shared_volume("50Gi", storageClassName=name)}
+
+        self.start(HARDENED)
+        self.interrupt(patch("typo"), "apply StatefulSet/bk")
+        self.interrupt(patch("fast"), "delete StatefulSet/bk")
+        self.finish(patch("fast"))
+        self.assertEqual({claim["spec"].get("storageClassName") for claim in self.cluster.all(PVC)}, {"fast", None})
+
     def test_claim_that_is_bound_after_planning_is_kept(self) -> None:
         self.start(ZOOKEEPER)
         self.interrupt(member_volume("20Gi", storageClassName="typo"), "apply StatefulSet/")
@@ -312,6 +323,12 @@ class ReconcileTest(NextTest):
         self.assertEqual(self.world.writes, [f"patch {PVC}/data-zk-{i} +{RECORD}" for i in range(3)])
         self.finish({})
         self.assertEqual(self.world.writes, [])
+
+    def test_upgrade_that_never_started_is_forgotten(self) -> None:
+        self.install(ZOOKEEPER)
+        self.assertEqual(self.driver.run(self.prepare({ZK: {"image": {"tag": "0.2.99-missing"}}})).state, "blocked")
+        self.assertEqual(self.driver.tear_down(self.world, False).state, "done")
+        self.assertEqual(self.plan({})["findings"], [])
 
 
 class ApplyTest(ReconcileTest):

@@ -5,6 +5,7 @@
 #include "change/comparison.h"
 #include "change/stored_config.h"
 #include "change/volumes.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "program/metadata.h"
 #include "resources/version.h"
@@ -27,7 +28,7 @@ std::string abridged(std::vector<std::string> names) {
 std::string claim_list(const ObjectList& claims, std::int64_t from = 0) {
   std::vector<std::string> names;
   for (const ComparedObject* claim : claims) {
-    if (name_ordinal(claim->name) >= from) names.push_back(claim->name);
+    if (ordinal_of(claim->name) >= from) names.push_back(claim->name);
   }
   return abridged(std::move(names));
 }
@@ -235,7 +236,7 @@ class RetainedRules {
     }
     for (const ComparedObject* claim : volumes_.claims_in(data.workload.namespace_)) {
       constexpr std::string_view kPrefix = "journal-";
-      if (!claim->name.starts_with(concat({kPrefix, cluster, "-bookie-"})) || name_ordinal(claim->name) < 0 || is_blank_claim(*claim))
+      if (!claim->name.starts_with(concat({kPrefix, cluster, "-bookie-"})) || ordinal_of(claim->name) < 0 || is_blank_claim(*claim))
         continue;
       ComparedObject set = data.workload;
       set.name = claim->name.substr(kPrefix.size(), claim->name.rfind('-') - kPrefix.size());

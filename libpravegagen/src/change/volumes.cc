@@ -1,10 +1,10 @@
 #include "change/volumes.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "change/stored_config.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "model/checksum.h"
 #include "program/metadata.h"
@@ -28,7 +28,7 @@ void read_record(StoredData& data) {
 }
 
 bool has_numbered_name(const ComparedObject& object, std::string_view stem) {
-  return object.name.starts_with(stem) && object.name.rfind('-') == stem.size() && name_ordinal(object.name) >= 0;
+  return object.name.starts_with(stem) && object.name.rfind('-') == stem.size() && ordinal_of(object.name) >= 0;
 }
 
 }  // namespace
@@ -66,14 +66,15 @@ void Volumes::add(StoredData data, const std::vector<std::string>& templates) {
     const std::string prefix = concat({set.namespace_, "/", stem, "-"});
     for (auto entry = claims_.lower_bound(prefix); entry != claims_.end() && entry->first.starts_with(prefix); ++entry) {
       if (!has_numbered_name(*entry->second, stem)) continue;
-      ordered.emplace(concat({std::to_string(1000 + name_ordinal(entry->first)), one == "journal" ? "" : one}), entry->second);
+      ordered.emplace(concat({std::to_string(1000 + ordinal_of(entry->first)), one == "journal" ? "" : one}), entry->second);
     }
   }
   for (const auto& [key, claim] : ordered) {
-    const std::int64_t ordinal = name_ordinal(claim->name);
+    const std::int64_t ordinal = ordinal_of(claim->name);
     const bool is_marked = has_selector_labels(*claim, set) || !at(claim->tree, {"metadata", "annotations", kOwnRecord}).is_null();
-    const bool continues = ordinal <= data.count && at(claim->tree, {"metadata", "labels", "app"}).is_null();
-    if (!is_marked && !continues && ordinal >= replicas_of(set).value_or(0)) continue;
+    const bool is_reached = ordinal <= data.count || ordinal < replicas_of(set).value_or(0);
+    const Value& application = at(claim->tree, {"metadata", "labels", "app"});
+    if (!is_marked && (!is_reached || (!application.is_null() && !has_our_marks(claim->tree)))) continue;
     data.claims.push_back(claim);
     if (!is_blank_claim(*claim)) data.count = ordinal + 1;
   }
@@ -112,15 +113,15 @@ void Volumes::add_recorded(const ComparedObject& claim) {
 // Bookies that already carry the record count too, because the input can point to other ledgers by mistake.
 void Volumes::find_pravega_claims(StoredData& data, const std::vector<ComparedObject>& rendered) const {
   const Document* origin = data.workload.node->origin;
-  const StoredData& stores = segment_stores_of(data);
+  const ObjectList used = bookies_of(data);
   std::multimap<std::string, const ComparedObject*> ordered;
   const std::string title = concat({"\"PravegaCluster/", metadata_text(origin->root, "name"), "\""});
   for (const StoredData& bookies : all_) {
     if (bookies.config.component != Component::bookie) continue;
-    const bool is_used = stores_ledgers(bookies, stores.config);
+    const bool is_used = std::ranges::count(used, &bookies.workload) > 0;
     if (!is_used && bookies.workload.namespace_ != data.workload.namespace_) continue;
     for (const ComparedObject* claim : bookies.claims) {
-      const std::int64_t ordinal = name_ordinal(claim->name);
+      const std::int64_t ordinal = ordinal_of(claim->name);
       if (ordinal >= kPravegaRecordCopies || !has_numbered_name(*claim, "journal-" + bookies.workload.name)) continue;
       if (is_used || at(claim->tree, {"metadata", "annotations"}).text_at(data.annotation()).find(title) != std::string_view::npos)
         ordered.emplace(concat({std::to_string(ordinal), claim->name}), claim);
@@ -129,17 +130,37 @@ void Volumes::find_pravega_claims(StoredData& data, const std::vector<ComparedOb
   for (const auto& [key, claim] : ordered) data.claims.push_back(claim);
   for (const ComparedObject& object : rendered) {
     if (object.node->origin != origin || object.kind != "PersistentVolumeClaim") continue;
-    if (const auto found = claims_.find(concat({object.namespace_, "/", object.name})); found != claims_.end())
+    if (const auto found = claims_.find(concat({object.namespace_, "/", object.name}));
+        found != claims_.end() && has_our_marks(found->second->tree))
       data.claims.push_back(found->second);
   }
   read_record(data);
 }
 
-const StoredData& Volumes::segment_stores_of(const StoredData& data) const {
+ObjectList Volumes::bookies_of(const StoredData& pravega) const {
+  const StoredData* stores = &pravega;
+  bool is_only_client = true;
   for (const StoredData& other : all_) {
-    if (other.config.component == Component::segment_store && other.workload.node->origin == data.workload.node->origin) return other;
+    if (other.config.component != Component::segment_store) continue;
+    if (other.workload.node->origin == pravega.workload.node->origin) {
+      stores = &other;
+    } else if (is_only_client) {
+      is_only_client = ensembles_.match(other.config, pravega.config) != Match::same;
+    }
   }
-  return data;
+  ObjectList rendered;
+  ObjectList outside;
+  ObjectList neighbors;  // The path of the ledgers can be set where pravegagen does not read it.
+  for (const StoredData& other : all_) {
+    if (other.config.component != Component::bookie) continue;
+    if (stores_ledgers(other, stores->config)) {
+      (other.workload.node == nullptr ? outside : rendered).push_back(&other.workload);
+    } else if (is_only_client && other.workload.node != nullptr && ensembles_.match(other.config, stores->config) == Match::same) {
+      neighbors.push_back(&other.workload);
+    }
+  }
+  if (!rendered.empty()) return rendered;
+  return outside.empty() ? neighbors : outside;
 }
 
 ObjectList Volumes::claims_in(const std::string& namespace_) const {
@@ -164,14 +185,6 @@ bool Volumes::stores_ledgers(const StoredData& bookies, const effective::ServerC
 
 std::string ledgers_annotation(const effective::ServerConfig& server) {
   return concat({kOwnRecord, "-ledgers-", fnv1a(server.ensemble.chroot + server.ledger_path.value)});
-}
-
-// A number with more than three digits is more likely the date of a backup.
-std::int64_t name_ordinal(std::string_view name) {
-  const std::string_view digits = name.substr(name.rfind('-') + 1);
-  std::int64_t ordinal = -1;
-  std::from_chars(digits.data(), digits.data() + digits.size(), ordinal);
-  return digits.size() <= 3 && std::to_string(ordinal) == digits ? ordinal : -1;
 }
 
 bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload) {

@@ -34,8 +34,8 @@ class Volumes {
 
   [[nodiscard]] const std::vector<StoredData>& all() const { return all_; }
   [[nodiscard]] ObjectList claims_in(const std::string& namespace_) const;
-  // Returns the segment stores that belong to a controller. Any other rendered workload is returned itself.
-  [[nodiscard]] const StoredData& segment_stores_of(const StoredData& data) const;
+  // Returns the StatefulSets whose PVCs carry the record of a segment store or controller.
+  [[nodiscard]] ObjectList bookies_of(const StoredData& pravega) const;
   // Returns the ensemble of a server if it is rendered, or else nullptr.
   [[nodiscard]] const StoredData* ensemble_of(const effective::ServerConfig& client) const;
   // Whether `bookies` are bookies that store the ledgers of this segment store or bookie.
@@ -53,8 +53,6 @@ class Volumes {
 
 // Returns the annotation that shows, on ZooKeeper's PVCs, that the ensemble has metadata of the ledgers of this server.
 [[nodiscard]] std::string ledgers_annotation(const effective::ServerConfig& server);
-// Returns N for a name that ends with "-N", or else -1.
-[[nodiscard]] std::int64_t name_ordinal(std::string_view name);
 [[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
 // Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
 [[nodiscard]] bool is_blank_claim(const ComparedObject& claim);

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "change/volumes.h"
 #include "compare/workload_change.h"
 #include "operations/steps.h"
 #include "text/trim.h"
@@ -65,9 +64,7 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
     await(pods);
   }
   // Bookies that never started cannot replicate anything, and the Job would have their image.
-  const ComparedObject* live = state.live.is_stalled(set) ? state.live.find(set) : nullptr;
-  const bool never_started = live != nullptr && change::has_never_started(*live, state.live.objects());
-  if (set.node->component == Component::bookie && !state.live.is_between_revisions(set) && !never_started) {
+  if (set.node->component == Component::bookie && !state.live.is_between_revisions(set) && !state.live.never_ran(set)) {
     await_replication(client, first);
     delete_replication_job(client, stage.actions);
   }

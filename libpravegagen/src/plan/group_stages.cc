@@ -179,7 +179,8 @@ class GroupPlanner {
     const ComparedObject* ensemble = first_of(group, is_workload);
     if (ensemble == nullptr || (!group.has_size_job && group.workloads.empty())) return;
     const ComparedObject* before = state_.before.find(*ensemble);
-    if (before != nullptr && (replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
+    const bool needs_fix_first = group.has_size_job && state_.live.never_ran(*ensemble);
+    if (before != nullptr && (needs_fix_first || replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
       if (!postpone_resize(*ensemble, state_, stage.actions)) resized_ = begin_resize(*ensemble, state_, stage.actions);
     } else if (group.has_size_job || (before == nullptr && live_pod_count(*ensemble, state_.live) > 0)) {
       store_size(*ensemble, state_, stage.actions);
@@ -214,6 +215,9 @@ class GroupPlanner {
     what.pods = what.pods || is_held_for_repair(change);
     if (const ComparedObject* live = what.recreate ? state_.live.find(*change.after) : nullptr)
       note_foreign_fields(*live, *change.after, what, stage);
+    // An ordered StatefulSet can recreate its first pod with the revision that never started. A new one does not know that revision.
+    what.recreate = what.recreate || (what.pods && is_ordered(*change.before) && state_.live.never_ran(*change.after) &&
+                                      !state_.live.is_between_revisions(*change.after));
     state_.out.expected.push_back(expected_change(*change.after, what, state_.live.uid_of(*change.after)));
     const bool is_stepwise = what.shrinks() && change.after->kind == "StatefulSet" && group.component != Component::zookeeper;
     if (is_stepwise && group.component != Component::bookie && changes_placement(*change.difference)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "change/volumes.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
@@ -111,6 +112,11 @@ bool LiveState::is_stalled(const ComparedObject& workload) const {
   if (live == nullptr || live->tree.find("status") == nullptr) return false;
   const Pods pods = pods_of(*live);
   return pods.ready < pods.wanted && (pods.ready == 0 || is_between_revisions(workload));
+}
+
+bool LiveState::never_ran(const ComparedObject& workload) const {
+  const ComparedObject* live = find(workload);
+  return live != nullptr && pods_of(*live).ready == 0 && change::has_never_started(*live, *all_);
 }
 
 bool LiveState::is_rolling_out(const ComparedObject& workload) const {

@@ -30,6 +30,8 @@ class LiveState {
   [[nodiscard]] bool is_between_revisions(const ComparedObject& workload) const;
   // Whether no pod is ready, or an unfinished rollout has a pod that is not ready.
   [[nodiscard]] bool is_stalled(const ComparedObject& workload) const;
+  // Whether no pod is ready or has started the current image.
+  [[nodiscard]] bool never_ran(const ComparedObject& workload) const;
 
   // Whether the last change of the workload has not reached all of its pods, so that it can still be rolled back.
   [[nodiscard]] bool is_rolling_out(const ComparedObject& workload) const;

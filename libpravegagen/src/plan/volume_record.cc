@@ -6,6 +6,7 @@
 #include "change/stored_config.h"
 #include "change/volumes.h"
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -39,7 +40,7 @@ class Recorder {
 
   void record_live(const StoredData& data, std::vector<Action>& actions) const {
     const ComparedObject* workload = live_.find(data.workload);
-    if (workload == nullptr || is_being_deleted(workload->tree) || data.claims.empty()) return;
+    if (workload == nullptr || is_being_deleted(workload->tree) || !has_our_marks(workload->tree) || data.claims.empty()) return;
     effective::ServerConfig config = change::public_config(*workload, {&live_.index()});
     if (config.container == nullptr) return;
     const bool is_ready = integer_at(workload->tree, {"status", "readyReplicas"}) > 0;
@@ -59,16 +60,15 @@ class Recorder {
     }
     const Value text = compact_json(record);
     for (const ComparedObject* claim : data.claims) {
-      const bool is_unused =
-          data.config.product != Product::pravega && change::name_ordinal(claim->name) >= desired_replicas(workload->tree);
+      const bool is_unused = data.config.product != Product::pravega && ordinal_of(claim->name) >= desired_replicas(workload->tree);
       const bool is_missing = annotation_text(claim->tree, data.annotation()).empty() && !change::is_blank_claim(*claim);
       if (!is_unused && (is_settled || is_missing || claim == data.source)) patch_record(*claim, data.annotation(), text, actions);
     }
     const StoredData* ensemble = is_current ? metadata_holder(config) : nullptr;
     const ComparedObject* members = ensemble == nullptr ? nullptr : live_.find(ensemble->workload);
-    if (members == nullptr) return;
+    if (members == nullptr || !has_our_marks(members->tree)) return;
     for (const ComparedObject* claim : ensemble->claims) {
-      if (change::name_ordinal(claim->name) < integer_at(members->tree, {"status", "readyReplicas"}))
+      if (ordinal_of(claim->name) < integer_at(members->tree, {"status", "readyReplicas"}))
         patch_record(*claim, change::ledgers_annotation(config), config.ledger_path.value, actions);
     }
   }
@@ -154,12 +154,10 @@ class Recorder {
     if (!data.claims.empty()) return *data.claims.front();
     ComparedObject out;
     if (live_.find(data.workload) != nullptr) return out;
-    const StoredData& stores = volumes_.segment_stores_of(data);
-    for (const StoredData& holder : volumes_.all()) {
-      const bool is_holder = data.config.product == Product::pravega ? volumes_.stores_ledgers(holder, stores.config) : &holder == &data;
-      if (!is_holder || claim_templates(holder.workload).empty()) continue;
-      const std::string name = concat({holder.config.product == Product::zookeeper ? "data-" : "journal-", holder.workload.name, "-0"});
-      if (out.name.empty() || name < out.name) out = named_claim(holder.workload.namespace_, name);
+    for (const ComparedObject* set :
+         data.config.product == Product::pravega ? volumes_.bookies_of(data) : change::ObjectList{&data.workload}) {
+      const std::string name = concat({data.config.product == Product::zookeeper ? "data-" : "journal-", set->name, "-0"});
+      if (!claim_templates(*set).empty() && (out.name.empty() || name < out.name)) out = named_claim(set->namespace_, name);
     }
     return out;
   }
@@ -192,7 +190,7 @@ std::vector<Action> forget_volumes(const std::vector<ComparedObject>& rendered, 
     if (set == nullptr) continue;
     for (const ComparedObject* claim : recorder.volumes().claims_in(set->namespace_)) {
       for (const std::string& one : claim_templates(*set)) {
-        if (claim->name == concat({one, "-", set->name, "-", std::to_string(change::name_ordinal(claim->name))}))
+        if (claim->name == concat({one, "-", set->name, "-", std::to_string(ordinal_of(claim->name))}))
           patch_record(*claim, change::ledgers_annotation(data.config), {}, out);
       }
     }
