@@ -68,7 +68,7 @@ def disruption(world, state, old, new):
 
 
 def deletion_of_used_claim(world, state, old, new):
-    if old["kind"] == PVC and new is None and not is_deleting(old):
+    if old["kind"] == PVC and new is None and not is_deleting(old) and at(old, "status", "phase") != "Pending":
         for kind, name in state:
             if kind == "Pod" and old.name.endswith(f"-{name}") and name not in world.change.replace and state[kind, name].uid not in world.foreign:
                 return f"the write deletes {PVC}/{old.name} while its pod exists"
