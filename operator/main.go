@@ -95,7 +95,7 @@ func run(o options) error {
 	return manager.Start(ctrl.SetupSignalHandler())
 }
 
-func newManager(config *rest.Config, o options) (ctrl.Manager, error) {
+func cacheOptions(o options) cache.Options {
 	caching := cache.Options{DefaultTransform: keepIdentityAndLabels}
 	if len(o.namespaces) > 0 {
 		caching.DefaultNamespaces = map[string]cache.Config{}
@@ -103,8 +103,12 @@ func newManager(config *rest.Config, o options) (ctrl.Manager, error) {
 			caching.DefaultNamespaces[namespace] = cache.Config{}
 		}
 	}
+	return caching
+}
+
+func newManager(config *rest.Config, o options) (ctrl.Manager, error) {
 	manager, err := ctrl.NewManager(config, ctrl.Options{
-		Cache:                         caching,
+		Cache:                         cacheOptions(o),
 		Metrics:                       server.Options{BindAddress: o.metricsAddress},
 		HealthProbeBindAddress:        o.healthAddress,
 		LeaderElection:                o.leaseNamespace != "",

@@ -206,7 +206,7 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 		}
 	}
 	for _, kind := range []string{"PravegaCluster", "BookkeeperCluster", "ZookeeperCluster", "RenderConfig"} {
-		check("chart/crds/"+strings.ToLower(kind)+"s.yaml", string(must(pravegagen.CRD(kind, true, pravegagen.FormatYAML)).Text))
+		check("chart/crds/"+strings.ToLower(kind)+"s.yaml", chartDefinition(kind))
 	}
 	check("chart/rules.yaml", rules(t))
 	const header = "# Generated from the Helm chart. Create the namespace and apply operator/chart/crds first.\n"

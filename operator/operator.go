@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -48,6 +49,7 @@ type operator struct {
 	memoryLimit int64
 	now         func(namespace string) time.Time
 	backoff     workqueue.TypedRateLimiter[ctrl.Request] // after failed writes
+	failures    workqueue.TypedRateLimiter[ctrl.Request] // counts the consecutive failed passes
 	reconcilers sync.Map                                 // a *pravegagen.Reconciler for each namespace that has custom resources
 }
 
@@ -61,8 +63,8 @@ func newOperator(config *rest.Config, o options) (ctrl.Manager, *operator, error
 		return nil, nil, err
 	}
 	client, err := newAPIClient(config, manager.GetRESTMapper())
-	return manager, &operator{client: client, watches: newWatches(manager), memoryLimit: o.memoryLimitMiB << 20,
-		now: func(string) time.Time { return time.Now() }, backoff: newBackoff()}, err
+	return manager, &operator{client: client, watches: newWatches(manager, o), memoryLimit: o.memoryLimitMiB << 20,
+		now: func(string) time.Time { return time.Now() }, backoff: newBackoff(), failures: newBackoff()}, err
 }
 
 // register adds the controller to the manager. The reconciler is the operator itself, or a wrapper in tests.
@@ -81,9 +83,16 @@ func (o *operator) reconciler(namespace string) *pravegagen.Reconciler {
 func (o *operator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	namespace, log := request.Name, ctrl.LoggerFrom(ctx)
 	outcomes, err := o.reconciler(namespace).Reconcile(ctx, o.now(namespace))
-	if err != nil {
+	if err = passError(namespace, outcomes, err); err != nil {
+		if o.failures.NumRequeues(request) >= silentRetries && ctx.Err() == nil {
+			groupCount.DeletePartialMatch(prometheus.Labels{"namespace": namespace})
+			groupCount.WithLabelValues(namespace, string(pravegagen.PhaseBlocked)).Set(1)
+			err = errors.Join(err, o.reportFailure(ctx, namespace, err))
+		}
+		o.failures.When(request)
 		return ctrl.Result{}, err
 	}
+	o.failures.Forget(request)
 	if len(outcomes) == 0 {
 		o.reconcilers.Delete(namespace)
 		o.watches.unsubscribe(namespace)

@@ -23,7 +23,7 @@ import (
 
 var (
 	binary  = flag.String("operator", "", "the operator's binary")
-	measure = flag.Bool("measure", false, "measure the operator with 100 ZookeeperClusters")
+	measure = flag.Bool("measure", false, "run the measurements")
 )
 
 // process is the operator's binary, running with the identity of a ServiceAccount.
@@ -39,6 +39,15 @@ func freeAddress() string {
 }
 
 func (s *space) startProcess(accountNamespace string, namespaces ...string) *process {
+	return s.startBinary(*binary, accountNamespace, namespaces...)
+}
+
+func (p *process) stop() {
+	must(0, p.Process.Signal(syscall.SIGTERM))
+	must(0, p.Wait())
+}
+
+func (s *space) startBinary(path, accountNamespace string, namespaces ...string) *process {
 	config := must(clientcmd.LoadFromFile(os.Getenv("PLANE_KUBECONFIG")))
 	for _, user := range config.AuthInfos {
 		user.Impersonate = "system:serviceaccount:" + accountNamespace + ":" + name
@@ -46,7 +55,7 @@ func (s *space) startProcess(accountNamespace string, namespaces ...string) *pro
 	kubeconfig := filepath.Join(s.TempDir(), "kubeconfig")
 	must(0, clientcmd.WriteToFile(*config, kubeconfig))
 	p := &process{health: freeAddress(), metrics: freeAddress()}
-	p.Cmd = exec.Command(*binary, "--kubeconfig", kubeconfig, "--leader-election-namespace", accountNamespace,
+	p.Cmd = exec.Command(path, "--kubeconfig", kubeconfig, "--leader-election-namespace", accountNamespace,
 		"--health-probe-bind-address", p.health, "--metrics-bind-address", p.metrics)
 	p.Env = []string{"WATCH_NAMESPACE=" + strings.Join(namespaces, ",")}
 	var log bytes.Buffer

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -34,17 +35,23 @@ const (
 // watches queues a namespace when the answer to one of its reads may have changed. Each kind is watched from the first time that the
 // library reads it. The cached metadata is never used for anything else.
 type watches struct {
-	cache  cache.Cache
-	mapper meta.RESTMapper
-	queue  workqueue.TypedRateLimitingInterface[ctrl.Request]
+	manager ctrl.Manager
+	options options
+	queue   workqueue.TypedRateLimitingInterface[ctrl.Request]
 
 	mutex   sync.Mutex
-	started map[schema.GroupVersionKind]bool
+	caches  map[string]cache.Cache // by label selector
+	started map[watchKey]bool
 	reads   map[string]map[pravegagen.Read]labels.Selector // by namespace
 }
 
-func newWatches(manager ctrl.Manager) *watches {
-	return &watches{cache: manager.GetCache(), mapper: manager.GetRESTMapper(), started: map[schema.GroupVersionKind]bool{},
+type watchKey struct {
+	kind     schema.GroupVersionKind
+	selector string
+}
+
+func newWatches(manager ctrl.Manager, o options) *watches {
+	return &watches{manager: manager, options: o, caches: map[string]cache.Cache{"": manager.GetCache()}, started: map[watchKey]bool{},
 		reads: map[string]map[pravegagen.Read]labels.Selector{}}
 }
 
@@ -62,7 +69,7 @@ func (w *watches) Start(ctx context.Context, queue workqueue.TypedRateLimitingIn
 	for _, kind := range resourceKinds {
 		go func() {
 			for attempt := 0; ctx.Err() == nil; attempt++ {
-				err := w.watch(ctx, kind)
+				err := w.watch(ctx, kind, labels.Everything())
 				if err == nil {
 					return
 				} else if attempt == 0 {
@@ -75,20 +82,42 @@ func (w *watches) Start(ctx context.Context, queue workqueue.TypedRateLimitingIn
 	return nil
 }
 
+// cacheFor returns a cache that receives only the objects which the selector matches.
+func (w *watches) cacheFor(selector labels.Selector) (cache.Cache, error) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	if found := w.caches[selector.String()]; found != nil {
+		return found, nil
+	}
+	caching := cacheOptions(w.options)
+	caching.HTTPClient, caching.Mapper, caching.DefaultLabelSelector = w.manager.GetHTTPClient(), w.manager.GetRESTMapper(), selector
+	created, err := cache.New(w.manager.GetConfig(), caching)
+	if err != nil {
+		return nil, err
+	}
+	w.caches[selector.String()] = created
+	return created, w.manager.Add(created)
+}
+
 // watch starts to watch a kind, unless it is already watched. The first call waits until no change can be missed.
-func (w *watches) watch(ctx context.Context, kind schema.GroupVersionKind) error {
-	if _, err := w.mapper.RESTMapping(kind.GroupKind(), kind.Version); err != nil {
+func (w *watches) watch(ctx context.Context, kind schema.GroupVersionKind, selector labels.Selector) error {
+	if _, err := w.manager.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version); err != nil {
+		return err
+	}
+	source, err := w.cacheFor(selector)
+	if err != nil {
 		return err
 	}
 	object := &metav1.PartialObjectMetadata{}
 	object.SetGroupVersionKind(kind)
-	informer, err := w.cache.GetInformer(ctx, object, cache.BlockUntilSynced(false))
+	informer, err := source.GetInformer(ctx, object, cache.BlockUntilSynced(false))
 	if err != nil {
 		return err
 	}
 	w.mutex.Lock()
-	isStarted := w.started[kind]
-	w.started[kind] = true
+	key := watchKey{kind, selector.String()}
+	isStarted := w.started[key]
+	w.started[key] = true
 	w.mutex.Unlock()
 	if isStarted {
 		return nil
@@ -137,6 +166,10 @@ func (w *watches) isRelevant(kind schema.GroupVersionKind, object metav1.Object)
 
 // subscribe must be called before the read is performed.
 func (w *watches) subscribe(ctx context.Context, read pravegagen.Read) error {
+	// Such a selector matches the pods of other applications, which a plan reads once before it deletes an object.
+	if strings.HasPrefix(read.LabelSelector, "!") {
+		return nil
+	}
 	selector, err := labels.Parse(read.LabelSelector)
 	if err != nil {
 		return err
@@ -147,7 +180,10 @@ func (w *watches) subscribe(ctx context.Context, read pravegagen.Read) error {
 	}
 	w.reads[read.Namespace][read] = selector
 	w.mutex.Unlock()
-	if err := w.watch(ctx, schema.FromAPIVersionAndKind(read.APIVersion, read.Kind)); !meta.IsNoMatchError(err) {
+	if read.Kind != "Pod" { // Other kinds are also read by name, and one watch serves both reads.
+		selector = labels.Everything()
+	}
+	if err := w.watch(ctx, schema.FromAPIVersionAndKind(read.APIVersion, read.Kind), selector); !meta.IsNoMatchError(err) {
 		return err
 	}
 	return nil
