@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "commands/previous_state.h"
 #include "commands/status.h"
 #include "execution/writes.h"
 #include "operations/steps.h"
@@ -72,6 +73,25 @@ void add_volume_records(const std::vector<ComparedObject>& rendered, const std::
   }
 }
 
+// Most errors leave the other objects of the group as they were, so those can still be repaired.
+NextStep repair_invalid_group(GroupPass& pass) {
+  NextStep out = invalid_step(pass);
+  if (std::ranges::none_of(pass.group, has_record)) return out;
+  const CompileOptions options;
+  Diagnostics reported;
+  Run run = read(pass.sources, options, reported);
+  if (!compile_despite_rules(pass.sources, options, run, reported)) return out;
+  std::vector<ComparedObject> rendered = compared_objects(run.graph);
+  Snapshot snapshot;
+  pass.space.answers.read_for(rendered, snapshot);
+  if (!snapshot.missing.empty()) return incomplete_step(std::move(snapshot));
+  if (!snapshot.is_complete()) return out;
+  pass.live = std::move(snapshot.objects);
+  static_cast<void>(set_owners(rendered, pass.live));
+  add_repairs(pass, rendered, false, out);
+  return out;
+}
+
 // The scale subresource reports this selector to a HorizontalPodAutoscaler.
 Value scale_selector(const Value& resource) {
   const std::string_view kind = resource.text_at("kind");
@@ -113,7 +133,7 @@ NextStep update_group(GroupPass& pass) {
   collect_inputs(pass);
   CompileOptions options;
   const Run run = compiled(pass.sources, options, pass.diagnostics);
-  if (pass.diagnostics.has_errors()) return invalid_step(pass);
+  if (pass.diagnostics.has_errors()) return repair_invalid_group(pass);
   std::vector<ComparedObject> rendered = compared_objects(run.graph);
   Snapshot snapshot;
   pass.space.answers.read_for(rendered, snapshot);

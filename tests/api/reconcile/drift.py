@@ -9,7 +9,7 @@ from operator_case import OperatorCase
 
 CONTROLLER = "pravega-pravega-controller"
 STORES = "pravega-pravega-segment-store"
-BAD_BOOKIES = {"spec": {"image": {"repository": "missing/bookkeeper"}}}
+BAD_BOOKIES = {"spec": {"image": {"imageSpec": {"repository": "missing/bookkeeper"}}}}
 Object = dict[str, Any]
 
 
@@ -54,6 +54,7 @@ class DriftTest(OperatorCase):
         lost = [("Service", CONTROLLER), ("Deployment", CONTROLLER), ("ConfigMap", CONTROLLER), ("PodDisruptionBudget", "bk-bookie")]
         for name, obstruct in {"approval": self.edit_pods, "unready pod": lambda: self.cluster.lose_pod("zk-1"),
                                "stuck upgrade": lambda: self.cluster.patch(*BK, BAD_BOOKIES),
+                               "invalid spec": lambda: self.cluster.patch(*BK, {"spec": {"options": {"httpServerEnabled": "false"}}}),
                                "blocker": lambda: self.cluster.patch(*BK, {"spec": {"version": "0.11.0"}})}.items():
             with self.subTest(name):
                 self.cluster, self.progress = copy.deepcopy(start), {}
