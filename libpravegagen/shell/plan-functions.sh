@@ -100,10 +100,10 @@ is_absent() {
 
 # Fails if the object exists without the marks that has_our_marks() in src/compare/ownership.cc requires.
 is_ours() {
-  local marks manager part app release member zookeeper memory record name=${1#*/}
-  read_fields '{.metadata.labels.pravega_cluster}{.metadata.labels.bookkeeper_cluster}{.spec.selector.matchLabels.pravega_cluster}{.spec.selector.matchLabels.bookkeeper_cluster}|{.metadata.labels.app\.kubernetes\.io/managed-by}|{.metadata.labels.app\.kubernetes\.io/part-of}|{.metadata.labels.app}|{.metadata.labels.release}|{.spec.template.metadata.labels.kind}|{.data.ZK_URL}|{.data.BOOKIE_MEM_OPTS}|{.metadata.annotations.pravegagen\.io/record}' "$1"
-  IFS='|' read -r marks manager part app release member zookeeper memory record <<<"$fields"
-  if [[ -z $fields || $marks || $manager == pravegagen || $zookeeper && $memory ]]; then return 0; fi
+  local marks manager part app release member zookeeper bookie_option record name=${1#*/}
+  read_fields '{.metadata.labels.pravega_cluster}{.metadata.labels.bookkeeper_cluster}{.spec.selector.matchLabels.pravega_cluster}{.spec.selector.matchLabels.bookkeeper_cluster}|{.metadata.labels.app\.kubernetes\.io/managed-by}|{.metadata.labels.app\.kubernetes\.io/part-of}|{.metadata.labels.app}|{.metadata.labels.release}|{.spec.template.metadata.labels.kind}|{.data.ZK_URL}|{.data.BK_useHostNameAsBookieID}|{.metadata.annotations.pravegagen\.io/record}' "$1"
+  IFS='|' read -r marks manager part app release member zookeeper bookie_option record <<<"$fields"
+  if [[ -z $fields || $marks || $manager == pravegagen || $zookeeper && $bookie_option ]]; then return 0; fi
   case $1 in
   statefulset/*) [ "$member" = ZookeeperMember ] ;;
   persistentvolumeclaim/*) [[ $manager/$part == Helm/pravega || $record || ${name%-*} == *"-$app" ]] ;;

@@ -20,7 +20,6 @@
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/platform.h"
-#include "plan/live_query.h"
 #include "text/trim.h"
 
 namespace cli {
@@ -118,8 +117,8 @@ int print_jobs(const Arguments& arguments, pravegagen::Options options) {
   return print_result(arguments, options, pravegagen::stream_check);
 }
 
-// The report needs these kinds, and the pods.
-constexpr std::string_view kKinds = "sts,deploy,pvc,svc,pdb,job";
+// What is told of each cluster is made of these.
+constexpr std::string_view kKinds = "sts,deploy,pods,pvc,svc,pdb,job";
 
 // Names of clusters have no dots, and files of resources have an ending.
 bool is_name(const std::string& operand) { return operand.find_first_of("./") == std::string::npos && operand != "-" && !operand.empty(); }
@@ -140,12 +139,9 @@ std::set<std::string> namespaces_of(const Inputs& inputs, const pravegagen::Opti
 // One look at the clusters; nothing when they could not be looked at.
 Failure look(const Connection& connection, const std::set<std::string>& namespaces, const ReadStream& read) {
   for (const std::string& namespace_ : namespaces) {
-    std::vector<std::vector<std::string>> calls = {{"get", std::string(kKinds), "-o", "json"}};
-    for (const std::string_view selector : pvg::kPodSelectors) calls.push_back({"get", "pods", "-l", std::string(selector), "-o", "json"});
+    const std::vector<std::string> words = {"get", std::string(kKinds), "-o", "json"};
     const std::string stream = "kubectl" + std::string(namespace_.empty() ? "" : " -n ") + namespace_;
-    for (const std::vector<std::string>& words : calls) {
-      if (Failure failure = connection.run(namespace_, {words, [&](std::string_view bytes) { read(stream, bytes); }})) return failure;
-    }
+    if (Failure failure = connection.run(namespace_, {words, [&](std::string_view bytes) { read(stream, bytes); }})) return failure;
     read(stream, {});
   }
   return std::nullopt;

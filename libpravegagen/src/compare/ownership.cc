@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "compare/object_shapes.h"
+#include "compare/own_job.h"
 #include "compare/workload_change.h"
 #include "effective/server_config.h"
 #include "program/metadata.h"
@@ -53,7 +54,7 @@ std::string_view label_or_selector(const Value& object, std::string_view key) {
 
 // bookkeeper-operator gives its ConfigMap no labels.
 bool is_bookie_settings(const Value& object) {
-  return !at(object, "data").text_at("ZK_URL").empty() && !at(object, "data").text_at("BOOKIE_MEM_OPTS").empty();
+  return !at(object, "data").text_at("ZK_URL").empty() && !at(object, "data").text_at("BK_useHostNameAsBookieID").empty();
 }
 
 const Value* resource_controller(const Value& object) {
@@ -189,8 +190,10 @@ Relation Ownership::of(const ComparedObject& live) const {
   if (const ComparedObject* rendered = rendered_.find(live)) return of_rendered(live, *rendered);
   if (const ComparedObject* set = set_of(live)) return of_member(live, *set);
   if (was_rendered(live)) return Relation::own;
-  // A plan creates temporary objects of these kinds.
-  return (live.kind == "Job" || live.kind == "NetworkPolicy") && !has_our_marks(live.tree) ? Relation::foreign : Relation::unrelated;
+  // A plan creates temporary objects of these kinds. One without a spec is abridged, so only the executor can check it.
+  return (live.kind == "Job" || live.kind == "NetworkPolicy") && live.tree.find("spec") != nullptr && !has_our_marks(live.tree)
+             ? Relation::foreign
+             : Relation::unrelated;
 }
 
 Relation Ownership::of_rendered(const ComparedObject& live, const ComparedObject& rendered) const {
@@ -237,6 +240,12 @@ Relation Ownership::of_member(const ComparedObject& member, const ComparedObject
   if (member.kind == "Pod" ? !names_application : is_used) return Relation::member;
   if (labels.text_at("app.kubernetes.io/managed-by") == "pravegagen" && member.kind != "Pod") return Relation::member;
   if (names_application) return is_needed ? Relation::conflict : Relation::foreign;
+  // A bookie that a plan was removing has used the PVC too.
+  for (const std::string_view purpose : {"-drain", "-decommission", "-retire"}) {
+    const std::string name = own_job_name(set.name, concat({"-", std::to_string(ordinal), purpose}));
+    const ComparedObject* job = live_.find({"batch/v1", "Job", set.namespace_, name, nullptr, {}});
+    if (job != nullptr && has_our_marks(job->tree)) return Relation::member;
+  }
   return is_needed || running == nullptr ? Relation::borrowed : Relation::foreign;
 }
 

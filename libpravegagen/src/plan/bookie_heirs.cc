@@ -15,7 +15,9 @@
 #include "operations/steps.h"
 #include "plan/server_settings.h"
 #include "program/kinds.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
+#include "value/json_writer.h"
 
 namespace pvg {
 
@@ -92,6 +94,13 @@ bool select_kin(Value& part, const std::string& here, const Kin& kin) {
   return true;
 }
 
+// Earlier releases do not record a rename, but their temporary NetworkPolicies list the new name and then the old one.
+bool is_policy_of_move(const ComparedObject& object, const BookiePool& pool) {
+  return object.kind == "NetworkPolicy" && object.name == names::bookie(pool.replacement) + "-moving" &&
+         object.namespace_ == pool.cluster.namespace_ &&
+         compact_json(at(object.tree, "spec")).find(compact_json(Value::list({pool.replacement, pool.cluster.name}))) != std::string::npos;
+}
+
 }  // namespace
 
 std::vector<ClusterName> replaced_bookies(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after,
@@ -119,6 +128,7 @@ std::vector<BookiePool> other_pools(const std::vector<ComparedObject>& live, con
     pool.is_replaced = std::ranges::count(accepted, rename_key(cluster.second)) > 0 ||
                        (heirs.size() == 1 && !has_bookies(live, heir) && std::ranges::count(accepted, rename_key(heir)) > 0);
     for (const ComparedObject& set : live) {
+      if (is_policy_of_move(set, pool)) pool.is_replaced = true;
       if (is_bookies(set) && cluster_of(set) == pool.cluster && has_bookies(rendered, annotation_text(set.tree, kReplacedBy)))
         pool.is_replaced = true;
     }

@@ -22,7 +22,7 @@ struct WriteGuard {
       blockers.push_back(conflict_with(name));
     }
     const ComparedObject* known = live.find(name) != nullptr ? live.find(name) : before.find(name);
-    return known == nullptr ? target.kind != "PersistentVolumeClaim" : has_our_marks(known->tree);
+    return known == nullptr || target.kind == "Job" ? target.kind != "PersistentVolumeClaim" : has_our_marks(known->tree);
   }
 
   void guard(Action& action) {
