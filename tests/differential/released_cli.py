@@ -11,6 +11,8 @@ CORRECTIONS = {
     "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
     # This is the exit code of grep: scripts now call functions, so no line starts with "kubectl".
     "plan-live-namespace": ["exit code 0 is now 1"],
+    # This is the exit code of grep: a plan no longer deletes objects that only have a copied label, and the case has no others.
+    "plan-references": ["exit code 0 is now 1"],
     # The stub becomes ready after eight calls. It gets there sooner, because `status` now also reads the context.
     "status-kubectl": ["printed exit codes [1 5 3 1 1 2 2 2] are now [1 5 3 2 2 2]"],
 }

@@ -130,10 +130,12 @@ LiveSide live_side(std::vector<ComparedObject> live, const std::vector<std::stri
     Value& tree = side.objects.emplace_back(object).tree;
     strip_server_fields(tree, same == nullptr ? Value() : same->tree);
     if (same == nullptr || relation != Relation::borrowed) continue;
-    // As zookeeper-operator does, a plan sets only the pull secrets of the ServiceAccount that the input names.
-    Value account = tree;
-    if (const Value* secrets = same->tree.find("imagePullSecrets")) account.set("imagePullSecrets", *secrets);
-    wanted[static_cast<std::size_t>(same - wanted.data())].tree = std::move(account);
+    // A plan changes only the size of such a PVC and, as zookeeper-operator does, the pull secrets of such a ServiceAccount.
+    Value kept = tree;
+    for (const std::string_view key : {"imagePullSecrets", "spec"}) {
+      if (const Value* value = same->tree.find(key)) kept.set(key, *value);
+    }
+    wanted[static_cast<std::size_t>(same - wanted.data())].tree = std::move(kept);
   }
   const ObjectIndex there(side.objects);
   const auto is_missed = [&](const ComparedObject& object) { return !is_done_with(object) || there.find(object) != nullptr; };

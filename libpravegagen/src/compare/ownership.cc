@@ -52,6 +52,11 @@ std::string_view label_or_selector(const Value& object, std::string_view key) {
   return label.empty() ? match_labels(object).text_at(key) : label;
 }
 
+bool names_application(const Value& labels) {
+  return labels.find("app") != nullptr || labels.find("app.kubernetes.io/name") != nullptr ||
+         labels.find("app.kubernetes.io/instance") != nullptr;
+}
+
 // bookkeeper-operator gives its ConfigMap no labels.
 bool is_bookie_settings(const Value& object) {
   return !at(object, "data").text_at("ZK_URL").empty() && !at(object, "data").text_at("BK_useHostNameAsBookieID").empty();
@@ -210,6 +215,8 @@ Relation Ownership::of_rendered(const ComparedObject& live, const ComparedObject
     const bool serves_others = !user.empty() && !expected.empty() && user != expected;
     return serves_others || (marked != cluster && has_generated_name(live, marked)) ? Relation::conflict : Relation::own;
   }
+  const bool is_restored = !at(live.tree, {"spec", "dataSource"}).is_null() || !at(live.tree, {"spec", "dataSourceRef"}).is_null();
+  if (is_restored && !names_application(own_labels(live.tree))) return Relation::borrowed;
   // An overlay can add objects without our marks, and in operator mode the input can override the labels of ZooKeeper's objects.
   const auto has_labels_of = [&](const ComparedObject& other) {
     return at(own_labels(live.tree), "app") == at(own_labels(other.tree), "app") &&
@@ -233,13 +240,11 @@ Relation Ownership::of_member(const ComparedObject& member, const ComparedObject
                                                                               : "app";
   if (at(labels, key) == at(selector, key) || (labels.find(key) == nullptr && has_our_marks(member.tree))) return Relation::member;
   const bool is_needed = rendered != nullptr && ordinal < replicas_of(*rendered).value_or(1);
-  const bool names_application = labels.find("app") != nullptr || labels.find("app.kubernetes.io/name") != nullptr ||
-                                 labels.find("app.kubernetes.io/instance") != nullptr;
   // A StatefulSet uses a restored PVC by its name and adds no labels to it.
   const bool is_used = running != nullptr && ordinal < replicas_of(*running).value_or(1);
-  if (member.kind == "Pod" ? !names_application : is_used) return Relation::member;
+  if (member.kind == "Pod" ? !names_application(labels) : is_used) return Relation::member;
   if (labels.text_at("app.kubernetes.io/managed-by") == "pravegagen" && member.kind != "Pod") return Relation::member;
-  if (names_application) return is_needed ? Relation::conflict : Relation::foreign;
+  if (names_application(labels)) return is_needed ? Relation::conflict : Relation::foreign;
   // A bookie that a plan was removing has used the PVC too.
   for (const std::string_view purpose : {"-drain", "-decommission", "-retire"}) {
     const std::string name = own_job_name(set.name, concat({"-", std::to_string(ordinal), purpose}));

@@ -133,11 +133,11 @@ class Replacement {
   [[nodiscard]] bool has_new_claims(const ComparedObject& check) const {
     const ComparedObject* job = live_.find(check);
     if (job == nullptr || !is_condition_true(job->tree, "Complete")) return false;
-    const ComparedObject* pod = pod_.live_pod(live_);
+    const bool is_gone = pod_.live_pod(live_) == nullptr && std::ranges::count(live_.objects(), "Pod", &ComparedObject::kind) > 0;
     for (const std::string& name : pod_.claims()) {
       const ComparedObject* claim = pod_.live_claim(live_, name);
       // Once the old pod is gone, Kubernetes completes the deletion and creates the new PVCs.
-      if (pod == nullptr && (claim == nullptr || !metadata_text(claim->tree, "deletionTimestamp").empty())) continue;
+      if (is_gone && (claim == nullptr || !metadata_text(claim->tree, "deletionTimestamp").empty())) continue;
       if (claim == nullptr || is_lost(*claim) || !is_created_before(*job, *claim)) return false;
     }
     return true;
