@@ -195,6 +195,11 @@ class RuleTest(VolumeCase):
         self.assert_blocked({BK: {"version": "4.17.1"}}, "PVG1904")
         self.assert_blocked({BK: {"options": {"journalDirectories": "/bk/other"}}}, "PVG1903")
 
+    def test_deleted_segment_stores_keep_their_storage(self) -> None:
+        self.install(OPERATOR_MODE)
+        self.delete(lambda kind, name: kind == "StatefulSet" and name.startswith("pravega"))
+        self.assert_blocked(long_term(filesystem={"persistentVolumeClaim": {"claimName": "other"}}), "PVG1907")
+
     def test_outdated_record_does_not_block_a_running_cluster(self) -> None:
         self.install(HARDENED)
         self.plain_apply(CONTAINERS)
@@ -269,6 +274,7 @@ class NextTest(VolumeCase):
         self.stop()
         self.assertEqual(self.driver.run(self.prepare(CONTAINERS)).state, "rejected")
         self.assertEqual(self.cluster.workloads(), [])
+        self.finish({})
 
     def test_scale_down_updates_the_record(self) -> None:
         self.install(LARGE_ZOOKEEPER)

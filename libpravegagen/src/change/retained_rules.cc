@@ -98,7 +98,8 @@ class RetainedRules {
     if (!data.record.is_null()) {
       // The record of a running cluster can be outdated. Its settings count only if the input also changes the live ConfigMap.
       const Value configured = record_of(data.workload, public_config(data.workload, {&comparison_.old_context}));
-      return compare_record(data, is_running && configured == record_of(data.workload, data.config));
+      const bool moves_storage = data.config.product == Product::pravega && at(configured, "directories") != at(data.record, "directories");
+      return compare_record(data, is_running && !moves_storage && configured == record_of(data.workload, data.config));
     }
     if (data.source != nullptr) {
       report(data, is_running ? Verdict::uncertain : Verdict::data_loss, "record",

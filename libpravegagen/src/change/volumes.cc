@@ -46,14 +46,14 @@ Volumes::Volumes(const std::vector<ComparedObject>& rendered, const std::vector<
       claims_.emplace(concat({object.namespace_, "/", object.name}), &object);
   }
   for (const ComparedObject& object : rendered) {
-    if (!is_workload(object) || effective::server_container(object.tree) == nullptr) continue;
+    if (object.node == nullptr || !is_workload(object) || effective::server_container(object.tree) == nullptr) continue;
     effective::ServerConfig config = public_config(object, indexes);
     const std::vector<std::string> templates = config.product == Product::pravega ? std::vector<std::string>() : claim_templates(object);
     add({object, std::move(config)}, templates);
   }
   for (const auto& [name, claim] : claims_) add_recorded(*claim);
   for (StoredData& data : all_) {
-    if (data.config.product == Product::pravega) find_pravega_claims(data, rendered);
+    if (data.config.product == Product::pravega && !claims_.empty()) find_pravega_claims(data, rendered);
   }
 }
 
@@ -129,7 +129,7 @@ void Volumes::find_pravega_claims(StoredData& data, const std::vector<ComparedOb
   }
   for (const auto& [key, claim] : ordered) data.claims.push_back(claim);
   for (const ComparedObject& object : rendered) {
-    if (object.node->origin != origin || object.kind != "PersistentVolumeClaim") continue;
+    if (object.node == nullptr || object.node->origin != origin || object.kind != "PersistentVolumeClaim") continue;
     if (const auto found = claims_.find(concat({object.namespace_, "/", object.name}));
         found != claims_.end() && has_our_marks(found->second->tree))
       data.claims.push_back(found->second);
@@ -144,7 +144,7 @@ ObjectList Volumes::bookies_of(const StoredData& pravega) const {
     if (other.config.component != Component::segment_store) continue;
     if (other.workload.node->origin == pravega.workload.node->origin) {
       stores = &other;
-    } else if (is_only_client) {
+    } else if (is_only_client && other.workload.namespace_ == pravega.workload.namespace_) {
       is_only_client = ensembles_.match(other.config, pravega.config) != Match::same;
     }
   }
@@ -155,7 +155,8 @@ ObjectList Volumes::bookies_of(const StoredData& pravega) const {
     if (other.config.component != Component::bookie) continue;
     if (stores_ledgers(other, stores->config)) {
       (other.workload.node == nullptr ? outside : rendered).push_back(&other.workload);
-    } else if (is_only_client && other.workload.node != nullptr && ensembles_.match(other.config, stores->config) == Match::same) {
+    } else if (is_only_client && other.workload.node != nullptr && other.workload.namespace_ == pravega.workload.namespace_ &&
+               ensembles_.match(other.config, stores->config) == Match::same) {
       neighbors.push_back(&other.workload);
     }
   }

@@ -21,6 +21,11 @@ std::string larger_claim_note(const ComparedObject& claim, const Value& desired)
                  requested_storage(desired).string(), ". It keeps its size, because a PVC cannot shrink."});
 }
 
+std::string unbound_claim_note(const ComparedObject& claim, std::string_view next) {
+  return concat({title_of(claim), " is not bound yet. If its StorageClass \"", at(claim.tree, "spec").text_at("storageClassName"),
+                 "\" is wrong, delete this PVC and ", next, "."});
+}
+
 Value template_named(const ComparedObject* set, std::string_view name) {
   if (set == nullptr) return {};
   for (const Value& one : items(at(set->tree, {"spec", "volumeClaimTemplates"}))) {
@@ -63,11 +68,10 @@ void replace_blank_claims(const ComparedObject& set, const LiveState& live, Stag
       const std::string_view storage_class = at(claim->tree, "spec").text_at("storageClassName");
       if (change::has_selector_labels(*claim, set) && needs_new_claim(claim, desired, template_named(live.find(set), name))) {
         std::erase_if(stage.actions, [&](const Action& action) { return is_action_on(action, *claim); });
-        stage.actions.push_back(delete_blank_claim(*claim));
+        stage.actions.emplace_back(delete_blank_claim(*claim)).operation = op::Delete{.waits = false};
         replaces = true;
       } else if (storage_class != at(desired, "spec").text_at("storageClassName")) {
-        stage.notes.push_back(concat({title_of(*claim), " is not bound yet. If its StorageClass \"", storage_class,
-                                      "\" is wrong, delete this PVC and Pod/", pod.name(), "."}));
+        stage.notes.push_back(unbound_claim_note(*claim, "Pod/" + pod.name()));
       }
     }
     if (replaces) stage.actions.emplace_back(steps::delete_pod(set, pod.ordinal, false)).preconditions.unready_pod = pod.name();
@@ -113,6 +117,9 @@ void accept_live_claims(std::vector<ComparedObject>& before, std::vector<Compare
       before.erase(current);
       continue;
     }
+    const ComparedObject* claim = live.find(desired);
+    if (claim != nullptr && change::is_blank_claim(*claim) && at(desired.tree, {"spec", "storageClassName"}).is_null())
+      notes.push_back(unbound_claim_note(*claim, "apply the input again"));
     Value& spec = *current->tree.find("spec");
     for (const std::string_view field : {"dataSource", "dataSourceRef", "selector"}) {
       if (spec.find(field) == nullptr) continue;

@@ -102,8 +102,9 @@ class Recorder {
 
  private:
   static bool rolls_out(const Action& action, const ComparedObject& workload) {
+    if (action.object.namespace_ != workload.namespace_) return false;
     const ObjectRef target = action.is<op::Apply>() ? reference_of(action.manifests()->objects.front()) : action.object;
-    return target.name == workload.name && target.kind == workload.kind && action.object.namespace_ == workload.namespace_ &&
+    return target.name == workload.name && target.kind == workload.kind &&
            (action.manifests() != nullptr || action.is<op::Orphan>() || action.is<op::AwaitRollout>() || action.is<op::ReplacePods>());
   }
 

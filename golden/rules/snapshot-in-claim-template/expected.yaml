@@ -1,0 +1,376 @@
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+  namespace: streams
+---
+apiVersion: v1
+data:
+  BK_autoRecoveryDaemonEnabled: "true"
+  BK_compactionRateByEntries: "50000"
+  BK_diskCheckInterval: "2000"
+  BK_gcWaitTime: "10000"
+  BK_httpServerEnabled: "true"
+  BK_httpServerPort: "8080"
+  BK_isForceGCAllowWhenNoSpace: "true"
+  BK_journalMaxBackups: "1"
+  BK_journalMaxSizeMB: "256"
+  BK_logSizeLimit: "134217728"
+  BK_lostBookieRecoveryDelay: "600"
+  BK_majorCompactionInterval: "300"
+  BK_minorCompactionInterval: "15"
+  BK_useHostNameAsBookieID: "true"
+  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
+  BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
+  ZK_URL: zk-client:2181
+kind: ConfigMap
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+  namespace: streams
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie-headless
+  namespace: streams
+spec:
+  clusterIP: None
+  ports:
+  - name: bookie
+    port: 3181
+    targetPort: bookie
+  publishNotReadyAddresses: true
+  selector:
+    app: bookkeeper-cluster
+    bookkeeper_cluster: bk
+    component: bookie
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+  namespace: streams
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: bookkeeper-cluster
+      bookkeeper_cluster: bk
+      component: bookie
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+  namespace: streams
+spec:
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  podManagementPolicy: Parallel
+  replicas: 4
+  selector:
+    matchLabels:
+      app: bookkeeper-cluster
+      bookkeeper_cluster: bk
+      component: bookie
+  serviceName: bk-bookie-headless
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
+        pravegagen.io/checksum: a95bca6de6f52619
+      labels:
+        app: bookkeeper-cluster
+        app.kubernetes.io/component: bookie
+        app.kubernetes.io/instance: bk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: bookkeeper
+        app.kubernetes.io/part-of: pravega
+        bookkeeper_cluster: bk
+        component: bookie
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app: bookkeeper-cluster
+                bookkeeper_cluster: bk
+                component: bookie
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - bash
+        - "-c"
+        - |
+          set -e
+          cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
+          IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
+          IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          zookeeper() {
+              local option options=(-XX:TieredStopAtLevel=1)
+              for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+                  [[ $option != -D* && $option != @* ]] || options+=("$option")
+              done
+              java -cp '/opt/bookkeeper/lib/*' "${options[@]}" org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
+          }
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
+          await_zookeeper() {
+              local server reply end=$((SECONDS + 60))
+              while ((SECONDS < end)); do
+                  for server in ${ZK_URL//[,;]/ }; do
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
+                  done
+                  echo "Waiting for ZooKeeper at $ZK_URL"
+                  sleep 2
+              done
+          }
+          # BookKeeper requires each of these intervals to exceed the previous one, which another ConfigMap can have raised.
+          if [[ $BK_gcWaitTime =~ ^[1-9][0-9]*$ && $BK_minorCompactionInterval =~ ^(0|-?[1-9][0-9]*)$ ]]; then
+              longest=$((BK_gcWaitTime / 1000))
+              if ((BK_minorCompactionInterval == 15 && longest >= 15)); then BK_minorCompactionInterval=$((longest + 1)); fi
+              if ((BK_minorCompactionInterval > longest)); then longest=$BK_minorCompactionInterval; fi
+              if [[ $BK_majorCompactionInterval == 300 ]] && ((longest >= 300)); then BK_majorCompactionInterval=$((longest + 300)); fi
+          fi
+          # A bookie cannot start on a full journal volume. It never replays the journal files that precede its last checkpoint.
+          for i in "${!journals[@]}"; do
+              journal=${journals[i]}/current mark=lastMark.$i
+              ((${#journals[@]} > 1)) || mark=lastMark
+              # Each ledger directory stores the checkpoint as an 8-byte file ID and an 8-byte offset. The oldest one counts.
+              checkpoint=$(for directory in "${ledgers[@]}"; do od -An -tx1 "$directory/current/$mark" 2>/dev/null | tr -d ' '; done |
+                  grep -Ex '[0-9a-f]{32}' | LC_ALL=C sort | sed -n '1s/^0*\(.*\).\{16\}$/\1/p')
+              [[ $checkpoint && -f $journal/$checkpoint.txn ]] || continue
+              for file in "$journal"/*.txn; do
+                  [[ $file =~ /([0-9a-f]{1,15})\.txn$ ]] || continue
+                  if ((16#${BASH_REMATCH[1]} < 16#$checkpoint && $(stat -fc '%a * 5 < %b' "$journal"))); then rm -v "$file"; fi
+              done
+          done
+          instance=$(sed -n 's/^instanceId: "\(.*\)"$/\1/p' "${journals[0]}/current/VERSION" 2>/dev/null) || true
+          while [[ $instance ]]; do
+              await_zookeeper
+              answer=$(zookeeper get "$cluster/ledgers/INSTANCEID" 2>&1) || true
+              if [[ $answer != *"$instance"* ]] && grep -Eq 'Node does not exist|^[0-9a-f-]{36}$' <<<"$answer"; then
+                  echo "The volumes of this bookie belong to BookKeeper instance $instance, but ZooKeeper at $ZK_URL does not have that instance" \
+                      "in $cluster. Correct the address, or restore ZooKeeper's volumes. Keep the bookies' volumes: they contain acknowledged data." |
+                      tee /dev/termination-log || true
+                  exit 78
+              fi
+              [[ $answer == *"ConnectionLoss for"* ]] || break
+              echo "Waiting for ZooKeeper at $ZK_URL"
+              sleep 2
+          done
+          exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie
+        env:
+        - name: HOME
+          value: /tmp
+        envFrom:
+        - configMapRef:
+            name: bk-bookie
+        - configMapRef:
+            name: bookie-variables
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - "-c"
+              - |
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
+                    kill -TERM $pids
+                    sleep 1
+                done
+        livenessProbe:
+          failureThreshold: 4
+          periodSeconds: 15
+          tcpSocket:
+            port: bookie
+          timeoutSeconds: 5
+        name: bookie
+        ports:
+        - containerPort: 3181
+          name: bookie
+        - containerPort: 8080
+          name: http
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /api/v1/bookie/is_ready
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: 500m
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          failureThreshold: 90
+          periodSeconds: 10
+          tcpSocket:
+            port: bookie
+        volumeMounts:
+        - mountPath: /bk/index
+          name: index
+        - mountPath: /bk/journal
+          name: journal
+        - mountPath: /bk/ledgers
+          name: ledger
+        - mountPath: /opt/bookkeeper/conf
+          name: conf
+        - mountPath: /opt/bookkeeper/logs
+          name: logs
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - cp
+        - "-R"
+        - /opt/bookkeeper/conf/.
+        - /conf
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        name: conf
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: 500m
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /conf
+          name: conf
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: bk-bookie
+      terminationGracePeriodSeconds: 120
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: bookkeeper-cluster
+            bookkeeper_cluster: bk
+            component: bookie
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      volumes:
+      - emptyDir:
+          sizeLimit: 16Mi
+        name: conf
+      - emptyDir:
+          sizeLimit: 1Gi
+        name: logs
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: index
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 10Gi
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: journal
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      dataSourceRef:
+        kind: PersistentVolumeClaim
+        name: journal-0
+      resources:
+        requests:
+          storage: 10Gi
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: ledger
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      dataSource:
+        apiGroup: snapshot.storage.k8s.io
+        kind: VolumeSnapshot
+        name: ledger-0
+      resources:
+        requests:
+          storage: 10Gi
