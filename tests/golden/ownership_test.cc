@@ -37,12 +37,12 @@ TEST(Ownership, RecognizesEveryGeneratedObjectAndNoCopy) {
     const Ownership reduced(workloads, live);
     for (ComparedObject object : live) {
       SCOPED_TRACE(of.name + ": " + object_key(object));
-      EXPECT_EQ(unchanged.of(object), Relation::own);
-      EXPECT_EQ(reduced.of(object), Relation::own);
+      EXPECT_EQ(unchanged.of(object), Standing::own);
+      EXPECT_EQ(reduced.of(object), Standing::own);
       // The input can give the StatefulSet of the segment stores any suffix.
       const bool has_free_suffix = object.kind == "StatefulSet" && cluster_of(object).kind == "PravegaCluster";
       object.name = has_free_suffix ? "copy-" + object.name : object.name + "-copy";
-      EXPECT_EQ(unchanged.of(object), Relation::unrelated);
+      EXPECT_EQ(unchanged.of(object), Standing::unrelated);
       ++checked;
     }
   }

@@ -118,18 +118,18 @@ LiveSide live_side(std::vector<ComparedObject> live, const std::vector<std::stri
   const Ownership ownership(wanted, live, replaced);
   const ObjectIndex rendered(wanted);
   for (const ComparedObject& object : live) {
-    const Relation relation = ownership.of(object);
-    if (relation == Relation::conflict) side.conflicts.push_back(object);
-    if (relation == Relation::foreign) side.foreign.push_back(object);
-    if (relation == Relation::conflict || relation == Relation::foreign) continue;
+    const Standing standing = ownership.of(object);
+    if (standing == Standing::conflict) side.conflicts.push_back(object);
+    if (standing == Standing::foreign) side.foreign.push_back(object);
+    if (standing == Standing::conflict || standing == Standing::foreign) continue;
     const bool has_state = is_workload(object) || object.kind == "PersistentVolumeClaim" || object.kind == "Job" ||
                            object.kind == "ConfigMap" || object.kind == "Pod" || is_our_resource(object.tree);
     if (has_state) side.state.push_back(object);
     const ComparedObject* same = rendered.find(object);
-    if (same == nullptr && relation != Relation::own) continue;
+    if (same == nullptr && standing != Standing::own) continue;
     Value& tree = side.objects.emplace_back(object).tree;
     strip_server_fields(tree, same == nullptr ? Value() : same->tree);
-    if (same == nullptr || relation != Relation::borrowed) continue;
+    if (same == nullptr || standing != Standing::borrowed) continue;
     // A plan changes only the size of such a PVC and, as zookeeper-operator does, the pull secrets of such a ServiceAccount.
     Value kept = tree;
     for (const std::string_view key : {"imagePullSecrets", "spec"}) {

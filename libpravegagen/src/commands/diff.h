@@ -27,7 +27,7 @@ struct LiveSide {
   std::vector<ComparedObject> done_jobs;  // wanted ones that take themselves away, and are not there
   std::vector<ComparedObject> state;      // as they are: workloads, Jobs, claims, ConfigMaps and our resources
   std::string namespace_;                 // that all are in where the wanted ones name none; then it is taken from the objects too
-  std::vector<ComparedObject> conflicts;  // See Relation in compare/ownership.h for both lists.
+  std::vector<ComparedObject> conflicts;  // See Standing in compare/ownership.h for both lists.
   std::vector<ComparedObject> foreign;
   std::vector<BookiePool> pools;
 };

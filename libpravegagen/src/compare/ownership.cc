@@ -169,7 +169,7 @@ Ownership::Ownership(const std::vector<ComparedObject>& rendered, const std::vec
     if (object.kind == "StatefulSet") add_set(object);
   }
   for (const ComparedObject& object : live) {
-    if ((object.kind != "StatefulSet" && object.kind != "ConfigMap") || of(object) != Relation::own) continue;
+    if ((object.kind != "StatefulSet" && object.kind != "ConfigMap") || of(object) != Standing::own) continue;
     if (object.kind == "StatefulSet") add_set(object);
     const std::string_view url = at(object.tree, "data").text_at("CONTROLLER_URL");
     const std::string_view host = url.empty() ? at(object.tree, "spec").text_at("serviceName") : url.substr(url.rfind('/') + 1);
@@ -191,67 +191,67 @@ const ComparedObject* Ownership::set_of(const ComparedObject& member) const {
   return found == sets_.end() ? nullptr : found->second;
 }
 
-Relation Ownership::of(const ComparedObject& live) const {
+Standing Ownership::of(const ComparedObject& live) const {
   if (const ComparedObject* rendered = rendered_.find(live)) return of_rendered(live, *rendered);
   if (const ComparedObject* set = set_of(live)) return of_member(live, *set);
-  if (was_rendered(live)) return Relation::own;
+  if (was_rendered(live)) return Standing::own;
   // A plan creates temporary objects of these kinds. One without a spec is abridged, so only the executor can check it.
   return (live.kind == "Job" || live.kind == "NetworkPolicy") && live.tree.find("spec") != nullptr && !has_our_marks(live.tree)
-             ? Relation::foreign
-             : Relation::unrelated;
+             ? Standing::foreign
+             : Standing::unrelated;
 }
 
-Relation Ownership::of_rendered(const ComparedObject& live, const ComparedObject& rendered) const {
-  if (rendered.node->role == Role::variables) return Relation::own;  // The input itself contains this ConfigMap.
+Standing Ownership::of_rendered(const ComparedObject& live, const ComparedObject& rendered) const {
+  if (rendered.node->role == Role::variables) return Standing::own;  // The input itself contains this ConfigMap.
   const ClusterName cluster = cluster_of(rendered);
   const bool is_marked = has_our_marks(live.tree) || resource_controller(live.tree) != nullptr;
   const ClusterName marked = is_marked ? marked_cluster(live) : ClusterName();
   if (rendered.node->role == Role::service_account && !has_generated_name(rendered, cluster)) {
-    return marked == cluster || (is_marked && has_our_marks(rendered.tree)) ? Relation::own : Relation::borrowed;
+    return marked == cluster || (is_marked && has_our_marks(rendered.tree)) ? Standing::own : Standing::borrowed;
   }
   if (is_marked) {
     const std::string_view user = has_no_namespace(live) ? namespace_of_user(live.tree) : "";
     const std::string_view expected = namespace_of_user(rendered.tree);
     const bool serves_others = !user.empty() && !expected.empty() && user != expected;
-    return serves_others || (marked != cluster && has_generated_name(live, marked)) ? Relation::conflict : Relation::own;
+    return serves_others || (marked != cluster && has_generated_name(live, marked)) ? Standing::conflict : Standing::own;
   }
   const bool is_restored = !at(live.tree, {"spec", "dataSource"}).is_null() || !at(live.tree, {"spec", "dataSourceRef"}).is_null();
-  if (is_restored && !names_application(own_labels(live.tree))) return Relation::borrowed;
+  if (is_restored && !names_application(own_labels(live.tree))) return Standing::borrowed;
   // An overlay can add objects without our marks, and in operator mode the input can override the labels of ZooKeeper's objects.
   const auto has_labels_of = [&](const ComparedObject& other) {
     return at(own_labels(live.tree), "app") == at(own_labels(other.tree), "app") &&
            at(own_labels(live.tree), "release") == at(own_labels(other.tree), "release");
   };
-  if (!has_our_marks(rendered.tree) && has_labels_of(rendered)) return Relation::own;
+  if (!has_our_marks(rendered.tree) && has_labels_of(rendered)) return Standing::own;
   const ComparedObject* ensemble = live_.find({"apps/v1", "StatefulSet", live.namespace_, cluster.name, nullptr, {}});
   const bool is_of_ensemble = cluster.kind == "ZookeeperCluster" && ensemble != nullptr && has_our_marks(ensemble->tree);
-  return is_of_ensemble && has_labels_of(*ensemble) ? Relation::own : Relation::conflict;
+  return is_of_ensemble && has_labels_of(*ensemble) ? Standing::own : Standing::conflict;
 }
 
-Relation Ownership::of_member(const ComparedObject& member, const ComparedObject& set) const {
+Standing Ownership::of_member(const ComparedObject& member, const ComparedObject& set) const {
   const std::int64_t ordinal = ordinal_of(member.name);
   const ComparedObject* rendered = rendered_.find(set);
   const ComparedObject* running = live_.find(set);
-  if (running != nullptr && of(*running) != Relation::own) return Relation::foreign;
+  if (running != nullptr && of(*running) != Standing::own) return Standing::foreign;
   const Value& labels = own_labels(member.tree);
   const Value& selector = match_labels(set.tree);
   const std::string_view key = selector.find("bookkeeper_cluster") != nullptr ? "bookkeeper_cluster"
                                : selector.find("pravega_cluster") != nullptr  ? "pravega_cluster"
                                                                               : "app";
-  if (at(labels, key) == at(selector, key) || (labels.find(key) == nullptr && has_our_marks(member.tree))) return Relation::member;
+  if (at(labels, key) == at(selector, key) || (labels.find(key) == nullptr && has_our_marks(member.tree))) return Standing::member;
   const bool is_needed = rendered != nullptr && ordinal < replicas_of(*rendered).value_or(1);
   // A StatefulSet uses a restored PVC by its name and adds no labels to it.
   const bool is_used = running != nullptr && ordinal < replicas_of(*running).value_or(1);
-  if (member.kind == "Pod" ? !names_application(labels) : is_used) return Relation::member;
-  if (labels.text_at("app.kubernetes.io/managed-by") == "pravegagen" && member.kind != "Pod") return Relation::member;
-  if (names_application(labels)) return is_needed ? Relation::conflict : Relation::foreign;
+  if (member.kind == "Pod" ? !names_application(labels) : is_used) return Standing::member;
+  if (labels.text_at("app.kubernetes.io/managed-by") == "pravegagen" && member.kind != "Pod") return Standing::member;
+  if (names_application(labels)) return is_needed ? Standing::conflict : Standing::foreign;
   // A bookie that a plan was removing has used the PVC too.
   for (const std::string_view purpose : {"-drain", "-decommission", "-retire"}) {
     const std::string name = own_job_name(set.name, concat({"-", std::to_string(ordinal), purpose}));
     const ComparedObject* job = live_.find({"batch/v1", "Job", set.namespace_, name, nullptr, {}});
-    if (job != nullptr && has_our_marks(job->tree)) return Relation::member;
+    if (job != nullptr && has_our_marks(job->tree)) return Standing::member;
   }
-  return is_needed || running == nullptr ? Relation::borrowed : Relation::foreign;
+  return is_needed || running == nullptr ? Standing::borrowed : Standing::foreign;
 }
 
 bool Ownership::was_rendered(const ComparedObject& live) const {

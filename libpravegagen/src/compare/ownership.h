@@ -18,7 +18,7 @@ namespace pvg {
 // Returns the number after the last dash of a pod's or PVC's name, or -1.
 [[nodiscard]] std::int64_t ordinal_of(std::string_view name);
 
-enum class Relation : std::uint8_t {
+enum class Standing : std::uint8_t {
   unrelated,  // No plan for this input refers to the object.
   own,        // It is a rendered object, or it was one.
   member,     // It is a pod or PVC of one of our StatefulSets.
@@ -34,14 +34,14 @@ class Ownership {
   Ownership(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
             const std::vector<ClusterName>& replaced = {});
 
-  [[nodiscard]] Relation of(const ComparedObject& live) const;
+  [[nodiscard]] Standing of(const ComparedObject& live) const;
   // Returns the rendered or live StatefulSet that would create a pod or PVC with this name, or nullptr.
   [[nodiscard]] const ComparedObject* set_of(const ComparedObject& member) const;
 
  private:
   void add_set(const ComparedObject& set);
-  [[nodiscard]] Relation of_rendered(const ComparedObject& live, const ComparedObject& rendered) const;
-  [[nodiscard]] Relation of_member(const ComparedObject& member, const ComparedObject& set) const;
+  [[nodiscard]] Standing of_rendered(const ComparedObject& live, const ComparedObject& rendered) const;
+  [[nodiscard]] Standing of_member(const ComparedObject& member, const ComparedObject& set) const;
   [[nodiscard]] bool was_rendered(const ComparedObject& live) const;
 
   ObjectIndex rendered_;

@@ -222,7 +222,7 @@ class TeardownPlanner {
     for (const ComparedObject& claim : *input_.live) {
       const ComparedObject* owner = claim.kind == "PersistentVolumeClaim" ? ownership_.set_of(claim) : nullptr;
       if (owner == nullptr || object_key(*owner) != object_key(set)) continue;
-      if (ownership_.of(claim) != Relation::member) {
+      if (ownership_.of(claim) != Standing::member) {
         if (input_.delete_data) out_.notes.push_back(unproven_note(claim));
         continue;
       }
@@ -277,8 +277,8 @@ Stages teardown(TeardownInput input) {
   std::vector<ComparedObject> foreign;
   std::vector<ComparedObject> rest;
   for (const ComparedObject& object : live) {
-    const Relation relation = ownership.of(object);
-    (relation == Relation::foreign || relation == Relation::conflict ? foreign : rest).push_back(object);
+    const Standing standing = ownership.of(object);
+    (standing == Standing::foreign || standing == Standing::conflict ? foreign : rest).push_back(object);
   }
   if (!out.stages.empty()) update_records(input, rest, out.stages);
   protect_foreign_objects(foreign, rendered, live, out);

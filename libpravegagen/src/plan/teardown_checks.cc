@@ -4,6 +4,7 @@
 #include <set>
 
 #include "change/comparison.h"
+#include "change/stored_config.h"
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -75,7 +76,12 @@ std::vector<std::string> outside_users(const ComparedObject& servers, const Tear
     if (!cluster_of(workload).kind.empty()) clusters.insert(cluster_of(workload));
   }
   for (const ComparedObject& claim : *input.live) {
-    if (!input.delete_data || claim.kind != "PersistentVolumeClaim" || ownership.of(claim) != Relation::unrelated) continue;
+    if (!input.delete_data || claim.kind != "PersistentVolumeClaim" || ownership.of(claim) != Standing::unrelated) continue;
+    // A clone of one of the deleted PVCs has its labels and its record.
+    const Value record = change::parse_record(annotation_text(claim.tree, kRecordAnnotation));
+    if (std::ranges::any_of(input.objects,
+                            [&](const ComparedObject& set) { return is_workload(set) && set.name == record.text_at("workload"); }))
+      continue;
     if (clusters.contains(cluster_of(claim)) || search.is_recorded_user(claim)) out.push_back(title_of(claim));
   }
   return out;
@@ -135,7 +141,7 @@ Stages check_teardown(TeardownInput& input, const Ownership& ownership) {
   std::erase_if(input.objects, [&](const ComparedObject& object) {
     const ComparedObject* same = live.find(object);
     const bool is_foreign = same != nullptr
-                                ? ownership.of(*same) != Relation::own
+                                ? ownership.of(*same) != Standing::own
                                 : input.live == nullptr && object.node->role == Role::service_account && !has_our_marks(object.tree);
     if (is_foreign && is_workload(object))
       out.blockers.emplace_back(conflict_with(object)).hint = "remove " + cluster_title(object) + " from the input";
