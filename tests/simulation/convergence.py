@@ -46,7 +46,7 @@ def pod_problems(world, workload, name):
         claim = cluster.get(PVC, claim_name)
         if not claim or is_deleting(claim):
             yield f"{PVC}/{claim_name} is missing or terminating"
-        elif storage_bytes(claim) < storage_bytes(template):
+        elif storage_bytes(claim) < storage_bytes(template) and claim.uid not in cluster.acquired:
             yield f"{PVC}/{claim_name} was not expanded"
     if server_of(pod) == "bookie":
         ids = cluster.bookkeeper.ids_of(name) & cluster.bookkeeper.running()

@@ -13,7 +13,7 @@ from cluster.library import InvalidError, perform_write
 from cluster.objects import at, has_condition, is_deleting, to_json
 from cluster.pods import create_nodes
 from cluster.resources import BK, PV, ZK
-from json_plan import perform_action
+from json_plan import perform_stage
 from safety import ViolationError
 from scenarios import NO_CHANGE, Input
 from world import World
@@ -125,9 +125,9 @@ class Next(Driver):
             return Outcome("rejected", str(error), error.details)
         if plan["blockers"]:
             return Outcome("rejected", str(plan["blockers"]), json.dumps(plan))
-        for action in (action for stage in plan["stages"] for action in stage["actions"] + stage["gates"]):
+        for stage in plan["stages"]:
             try:
-                perform_action(world, action, known)
+                perform_stage(world, stage, known)
             except ApiError as error:
                 return Outcome("blocked", str(error))
         return Outcome("done")

@@ -3,7 +3,15 @@
 from bystanders import WORKLOADS
 from cluster import ApiError
 from cluster.library import perform_write
-from cluster.objects import at, has_condition, is_finished, merged
+from cluster.objects import at, has_condition, is_deleting, is_finished, merged
+
+
+def perform_stage(world, stage, known):
+    for action in stage["actions"] + stage["gates"]:
+        if action["operation"] != "skipIfGone":
+            perform_action(world, action, known)
+        elif not (live := world.cluster.get(action["object"]["kind"], action["object"]["name"])) or is_deleting(live):
+            return
 
 
 def perform_action(world, action, known):

@@ -9,7 +9,7 @@ import random
 import bystanders
 import events
 import safety
-from cluster.objects import PVC, at, merged, server_of
+from cluster.objects import PVC, merged
 from cluster.resources import BK, PV, ZK
 from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, Change, Input, scale
 from simulation import converge, repair, world_of_seed
@@ -78,9 +78,10 @@ def check_blocked_recreation(world, change):
     world.input = given
 
 
-def running_counts(world):
-    workloads, servers = bystanders.own(world, "StatefulSet"), {ZK: "zookeeper", BK: "bookie"}
-    counts = {key: sum(at(one, "spec", "replicas") for one in workloads if server_of(one) == server) for key, server in servers.items()}
+def retained_counts(world):
+    """Returns the replica counts with which every PVC has a pod."""
+    pods = {claim.name.partition("-")[2] for claim in bystanders.own(world, PVC)}
+    counts = {key: sum(pod.startswith(f"{key[1]}-") for pod in pods) for key in (ZK, BK)}
     return {key: {"replicas": count} for key, count in counts.items() if count}
 
 
@@ -110,7 +111,7 @@ class Lifecycle:
         if not tears_down or result not in ("done", None):
             return result
         self.end_faults()
-        counts, delete_data = running_counts(world), self.random.random() < 0.5
+        delete_data = self.random.random() < 0.5
         if self.random.random() < 0.25:
             bystanders.add_neighbor(world, self.random)
             world.cluster.settle()
@@ -120,8 +121,8 @@ class Lifecycle:
         if result == "done" and not delete_data:
             bystanders.remove_obstacles(world)
             check_blocked_recreation(world, self.random.choice(harmful_changes(world)))
-        # After an abandoned change, the volumes match the counts that were running.
-        return self.recreate({} if result or delete_data else counts)
+        # After an abandoned change, the user follows the advice to start a pod for every PVC.
+        return self.recreate({} if result or delete_data else retained_counts(world))
 
     def end_faults(self):
         world, cluster = self.world, self.world.cluster

@@ -105,8 +105,9 @@ class Scenarios:
             bystanders.take_name(self.world, self.manifest("StatefulSet", "zk"), labels)
             self.world.cluster.settle()
             self.assert_stopped(self.driver.run(self.world), "StatefulSet/zk")
+            self.assertEqual(self.changes(), [])
             self.driver.tear_down(self.world, True)
-            self.assertEqual((self.changes(), self.world.acquired), ([], set()))
+            self.assertEqual(self.world.acquired, set())
 
     def test_teardown_skips_a_foreign_object_with_our_name(self):
         for deployment in ENSEMBLES:
@@ -116,12 +117,12 @@ class Scenarios:
 
     def test_name_that_is_taken_during_a_wait_is_a_conflict(self):
         def take_name(world, _):
-            return bystanders.take_name(world, self.manifest("ConfigMap", "zk-configmap"), OTHER_RELEASE)
+            return bystanders.take_name(world, self.manifest("ConfigMap", "bk-bookie"), OTHER_RELEASE)
 
-        for deployment in ENSEMBLES:
-            self.start(deployment, CONFIGURE_ZOOKEEPER, Event(take_name, writes=0))
-            self.cluster.fail_pod("zk-0", 30)
-            self.assert_stopped(self.driver.run(self.world), "ConfigMap/zk-configmap")
+        change = scale(ZK, 5) + Change("configure the bookies", {BK: {"options": {"journalMaxSizeMB": "512"}}})
+        for deployment in (HARDENED, OPERATOR_MODE):
+            self.start(deployment, change, Event(take_name, "replicas=5", moments=1))
+            self.assert_stopped(self.driver.run(self.world), "ConfigMap/bk-bookie")
             self.assertEqual(self.cluster.acquired, set())
 
     def test_scale_up_does_not_mount_a_foreign_claim(self):
