@@ -200,6 +200,16 @@ class RuleTest(VolumeCase):
         self.delete(lambda kind, name: kind == "StatefulSet" and name.startswith("pravega"))
         self.assert_blocked(long_term(filesystem={"persistentVolumeClaim": {"claimName": "other"}}), "PVG1907")
 
+    def test_record_stands_in_for_a_deleted_config_map(self) -> None:
+        for deployment in (HARDENED, OPERATOR_MODE):
+            self.install(deployment)
+            self.delete(lambda kind, _: kind == "ConfigMap")
+            self.assert_blocked(CONTAINERS, "PVG1903.*container.count")
+            self.assertEqual(self.plan({})["findings"], [])
+            self.strip("annotations")
+            self.assertIn("could not be compared", str(self.plan(CONTAINERS)["findings"]))
+            self.finish({})
+
     def test_outdated_record_does_not_block_a_running_cluster(self) -> None:
         self.install(HARDENED)
         self.plain_apply(CONTAINERS)

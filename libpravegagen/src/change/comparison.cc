@@ -98,7 +98,31 @@ Comparison::Comparison(const Input& compared)
   }
 }
 
-Server Comparison::old_server(const ComparedObject& workload) const { return {workload, server_config(workload, {&before, &old_context})}; }
+std::vector<ComparedObject> Comparison::missing_config(const ComparedObject& workload) const {
+  std::vector<ComparedObject> out;
+  const Value* container = workload.node == nullptr ? effective::server_container(workload.tree) : nullptr;
+  if (container == nullptr) return out;
+  const auto check = [&](const Value& reference) {
+    const ComparedObject* map = after.find({"v1", "ConfigMap", workload.namespace_, std::string(reference.text_at("name")), nullptr, {}});
+    if (map != nullptr && map->node->role == Role::config_map && before.find(*map) == nullptr) out.push_back(*map);
+  };
+  for (const Value& source : items(at(*container, "envFrom"))) check(at(source, "configMapRef"));
+  for (const Value& volume : items(at(workload.tree, {"spec", "template", "spec", "volumes"}))) check(at(volume, "configMap"));
+  return out;
+}
+
+bool Comparison::has_unknown_config(const ComparedObject& workload) const {
+  const ComparedObject* live = before.find(workload);
+  return live != nullptr && !missing_config(*live).empty() &&
+         (config_checksum(workload).empty() || config_checksum(*live) != config_checksum(workload));
+}
+
+// The rendered ConfigMap stands in for a deleted one. check_retained_volumes() then compares it with the record.
+Server Comparison::old_server(const ComparedObject& workload) const {
+  const std::vector<ComparedObject> missing = missing_config(workload);
+  const ObjectIndex stand_ins(missing);
+  return {workload, server_config(workload, {&before, &old_context, &stand_ins})};
+}
 
 // An object that the new input no longer has still exists in the cluster.
 Server Comparison::new_server(const ComparedObject& workload) const {

@@ -39,6 +39,8 @@ class Comparison {
   [[nodiscard]] bool exists(const ComparedObject& object) const;
   // Whether the custom resource of this workload has live pods, none of which is ready or has started its current image.
   [[nodiscard]] bool never_ran(const ComparedObject& workload) const;
+  // Whether the ConfigMap of the live counterpart is deleted, and no checksum shows that the rendered one has the same content.
+  [[nodiscard]] bool has_unknown_config(const ComparedObject& workload) const;
 
   // Adds a finding about one object, or about the custom resource that the object belongs to. Repeated findings are merged.
   void report_object(const ComparedObject& object, Finding finding);
@@ -54,6 +56,9 @@ class Comparison {
   std::vector<Finding> findings;
 
  private:
+  // Returns the generated ConfigMaps that a live workload references but that do not exist.
+  [[nodiscard]] std::vector<ComparedObject> missing_config(const ComparedObject& workload) const;
+
   std::map<std::string, std::size_t> reported_;  // The index of each finding, by its identity.
 };
 

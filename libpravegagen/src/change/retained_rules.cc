@@ -16,7 +16,8 @@ namespace pvg::change {
 namespace {
 
 constexpr std::string_view kRestoreAll =
-    "restore the missing PVCs from the same backup; or, to start an empty cluster, delete all of its PVCs";
+    "restore the missing PVCs from the same backup; or, to start an empty cluster, delete all of its PVCs; if a completed scale-down has "
+    "deleted them, the record is outdated and you can accept this finding";
 
 std::string abridged(std::vector<std::string> names) {
   constexpr std::size_t kShown = 12;
@@ -56,6 +57,7 @@ class RetainedRules {
       if (data.workload.node == nullptr) continue;
       if (comparison_.exists(data.workload)) {
         if (comparison_.never_ran(data.workload)) check_corrected_version(data);
+        if (comparison_.has_unknown_config(data.workload)) check_deleted_config(data);
         continue;
       }
       check_record(data);
@@ -92,6 +94,20 @@ class RetainedRules {
            "if the PVCs contain data, check that no later version has written it");
   }
 
+  // The live workload still shows its version, so only the settings come from the record.
+  void check_deleted_config(const StoredData& data) {
+    if (data.record.is_null()) {
+      return report(
+          data, Verdict::uncertain, "record",
+          "the ConfigMap of the running pods is deleted and the PVCs have no record, so the immutable settings could not be compared",
+          "check that the input has the settings with which the pods started");
+    }
+    StoredData current = data;
+    current.record.set("version", comparison_.old_server(*comparison_.before.find(data.workload)).config.version);
+    current.record.erase("upgradingTo");
+    compare_record(current, false);
+  }
+
   void check_record(const StoredData& data) {
     const ObjectList& peers = comparison_.clusters.at(cluster_of(data.workload)).after;
     const bool is_running = std::ranges::any_of(peers, [&](const ComparedObject* one) { return runs(*one); });
@@ -119,7 +135,7 @@ class RetainedRules {
   void compare_record(const StoredData& data, bool only_version) {
     const std::size_t first = comparison_.findings.size();
     ComparedObject previous = data.workload;
-    Server before{previous, data.config, true};
+    Server before{previous, data.config, only_version || !comparison_.exists(data.workload)};
     restore_record(data.record, previous, before.config);
     const Server after{data.workload, data.config};
     if (only_version) {
@@ -243,7 +259,10 @@ class RetainedRules {
       set.name = claim->name.substr(kPrefix.size(), claim->name.rfind('-') - kPrefix.size());
       if (comparison_.after.find(set) != nullptr || runs(set)) continue;
       const Value record = parse_record(at(claim->tree, {"metadata", "annotations"}).text_at(data.annotation()));
-      if (record.is_null() ? cluster_of(*claim).name == cluster : record.text_at("workload") == set.name) unused.push_back(claim);
+      const std::string_view zone = at(claim->tree, {"metadata", "labels"}).text_at("pravegagen.io/zone");
+      const bool is_generated =
+          cluster_of(*claim).name == cluster && set.name == concat({cluster, "-bookie", zone.empty() ? "" : "-", zone});
+      if (record.is_null() ? is_generated : record.text_at("workload") == set.name) unused.push_back(claim);
     }
     if (!unused.empty()) {
       return report(data, Verdict::data_loss, "unused",
@@ -260,7 +279,8 @@ class RetainedRules {
     report(data, is_recorded ? Verdict::data_loss : Verdict::uncertain, "ledgers",
            concat({"the bookies would start with empty volumes, but ZooKeeper ", is_recorded ? "still lists" : "might still list",
                    " the ledgers of the previous bookies on its PVCs ", claim_list(ensemble->claims)}),
-           "restore the bookies' PVCs from the same backup; or, to start an empty cluster, first delete the previous one with its data");
+           "restore the bookies' PVCs from the same backup; or, to start an empty cluster, first delete the previous one with its data; if "
+           "a teardown script has already done that, accept this finding");
   }
 
   Comparison& comparison_;
@@ -271,11 +291,11 @@ class RetainedRules {
 }  // namespace
 
 void check_retained_volumes(Comparison& comparison) {
-  const auto is_claim = [](const ComparedObject& object) { return object.kind == "PersistentVolumeClaim"; };
+  const auto is_live = [](const ComparedObject& object) { return object.kind == "PersistentVolumeClaim" || is_workload(object); };
   const auto is_new = [&](const ComparedObject& object) {
-    return is_workload(object) && (!comparison.exists(object) || comparison.never_ran(object));
+    return is_workload(object) && (!comparison.exists(object) || comparison.never_ran(object) || comparison.has_unknown_config(object));
   };
-  if (std::ranges::any_of(comparison.input.before.context, is_claim) && std::ranges::any_of(comparison.input.after.objects, is_new))
+  if (std::ranges::any_of(comparison.input.before.context, is_live) && std::ranges::any_of(comparison.input.after.objects, is_new))
     RetainedRules(comparison).check();
 }
 

@@ -85,7 +85,10 @@ void Volumes::add(StoredData data, const std::vector<std::string>& templates) {
 // A copy of a PVC has the annotations of the original, so the record must match the name of its PVC.
 void Volumes::add_recorded(const ComparedObject& claim) {
   const std::string_view text = at(claim.tree, {"metadata", "annotations"}).text_at(kOwnRecord);
-  if (text.empty() || std::ranges::any_of(all_, [&](const StoredData& one) { return std::ranges::count(one.claims, &claim) > 0; })) return;
+  if (text.empty() || std::ranges::any_of(all_, [&](const StoredData& one) {
+        return one.workload.namespace_ == claim.namespace_ && std::ranges::count(one.claims, &claim) > 0;
+      }))
+    return;
   const Value record = parse_record(text);
   const std::string name(record.text_at("workload"));
   std::vector<std::string> templates;
