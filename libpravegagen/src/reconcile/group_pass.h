@@ -1,6 +1,7 @@
 // One pass of the operator over a group: the state that its update or deletion shares with the status report.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +23,7 @@ struct GroupPass {
   std::vector<Source> sources = {};
   std::string input_digest = {};
 
+  std::optional<std::vector<ComparedObject>> own = {};  // If it is set, only these live objects count for the status.
   Diagnostics diagnostics = {};
   Value::List records = {};  // The new status.pravegagen of each member. The list is empty if they do not change.
 };

@@ -52,6 +52,10 @@ void add_events(const GroupPass& pass, const Value& resource, const Value& statu
   if (is_condition_true(updated, "Ready") && !is_condition_true(resource, "Ready")) {
     step.events.push_back(event_about(resource, "Normal", "Ready", "The cluster matches the spec, and all pods are ready"));
   }
+  for (const Value& finding : items(at(step.plan, "findings"))) {
+    if (step.state == State::write && finding.text_at("verdict") == "notCompared" && finding.text_at("object") == resource_title(resource))
+      step.events.push_back(event_about(resource, "Warning", "NotCompared", finding.text_at("message")));
+  }
   if (at(resource, {"status", "observedGeneration"}) == at(status, "observedGeneration") || step.reason == "OutdatedCRD") return;
   for (const Diagnostic& one : pass.diagnostics.all()) {
     // The owners that this warning describes are removed from the PVCs.
@@ -66,7 +70,7 @@ void report(const GroupPass& pass, NextStep& step) {
   bool is_announced = step.state != State::write;
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
     const Value& resource = pass.group[i].resource;
-    Value status = resource_status(resource, step, pass.live, pass.space.now);
+    Value status = resource_status(resource, step, pass.own ? *pass.own : pass.live, pass.space.now);
     const Value& record = pass.records.empty() ? at(resource, {"status", "pravegagen"}) : pass.records[i];
     if (!record.empty()) status.set("pravegagen", record);
     add_events(pass, resource, status, step);

@@ -142,6 +142,7 @@ NextStep update_group(GroupPass& pass) {
   if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
   pass.live = std::move(snapshot.objects);
   const std::string conflict = set_owners(rendered, pass.live);
+  pass.own = own_objects(rendered, pass.live);
   const ObjectIndex index(pass.live);
   const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
   // A settled cluster has matched this input before, so nobody has requested a new difference. A cluster that runs before pravegagen has

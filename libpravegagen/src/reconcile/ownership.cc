@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "compare/live_objects.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "execution/writes.h"
 #include "graph/images.h"
@@ -50,6 +51,21 @@ bool serves_other_namespace(const ComparedObject& rendered, const ComparedObject
          served_namespace(live.tree) != served_namespace(rendered.tree);
 }
 
+// Other applications can have the labels or annotations, so the name must match too.
+bool shows_operator_mode(const ComparedObject& object, const Value& resource) {
+  const std::string_view name = metadata_text(resource, "name");
+  if (annotation(object.tree, kOperatorModeMark) == resource_title(resource))
+    return object.name.ends_with("-0") && object.name.substr(object.name.find('-') + 1).starts_with(concat({name, "-"}));
+  const Value& labels = at(object.tree, {"spec", "template", "metadata", "labels"});
+  if (!is_workload(object) || labels.text_at("app.kubernetes.io/managed-by") == "pravegagen") return false;
+  if (resource.text_at("kind") == "ZookeeperCluster") return object.name == name && labels.text_at("kind") == "ZookeeperMember";
+  if (resource.text_at("kind") == "BookkeeperCluster")
+    return object.name == concat({name, "-bookie"}) && labels.text_at("bookkeeper_cluster") == name;
+  const bool is_store =
+      object.kind == "StatefulSet" && object.name.starts_with(name) && labels.text_at("component") == "pravega-segmentstore";
+  return labels.text_at("pravega_cluster") == name && (is_store || object.name == concat({name, "-pravega-controller"}));
+}
+
 }  // namespace
 
 bool is_owned_by_origin(const ComparedObject& rendered, const ComparedObject& live) {
@@ -75,14 +91,8 @@ bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedO
   for (const GroupMember& member : group) {
     const Value& resource = member.resource;
     if (has_upstream_finalizer(resource) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource))) return true;
-    for (const ComparedObject& workload : objects) {
-      if (annotation(workload.tree, kOperatorModeMark) == resource_title(resource)) return true;
-      const ClusterName cluster = cluster_of(workload);
-      const bool is_hardened =
-          at(workload.tree, {"spec", "template", "metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
-      if (is_workload(workload) && !is_hardened && cluster.kind == resource.text_at("kind") &&
-          cluster.name == metadata_text(resource, "name"))
-        return true;
+    for (const ComparedObject& object : objects) {
+      if (shows_operator_mode(object, resource)) return true;
     }
   }
   return false;
@@ -90,6 +100,7 @@ bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedO
 
 std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
   const ObjectIndex index(live);
+  const Ownership ownership(rendered, live);
   std::string conflict;
   for (ComparedObject& object : rendered) {
     const ComparedObject* same = index.find(object);
@@ -101,6 +112,7 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
     const Value& controller = controller_reference(current);
     Value::List owners = items(at(current, {"metadata", "ownerReferences"}));
     if (same == nullptr || !is_owned_by_origin(object, *same)) {
+      if (same != nullptr && ownership.of(*same) == Standing::conflict) continue;  // The plan reports it as a blocker.
       const bool is_generated = at(current, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
       // A ZookeeperCluster can name the ServiceAccount of a user or of another ZookeeperCluster. The ConfigMap that `envVars`
       // names always belongs to a user. These objects stay as they are.
@@ -126,6 +138,24 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
     object.tree.find("metadata")->set("ownerReferences", std::move(owners));
   }
   return conflict;
+}
+
+std::vector<ComparedObject> own_objects(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  const Ownership ownership(rendered, live);
+  const ObjectIndex index(rendered);
+  std::vector<ComparedObject> out;
+  for (const ComparedObject& object : live) {
+    const Standing standing = ownership.of(object);
+    bool is_own = standing == Standing::own || standing == Standing::member || standing == Standing::borrowed;
+    if (!is_own && object.kind == "Pod") {
+      const Value& owner = controller_reference(object.tree);
+      std::string name(owner.text_at("name"));
+      if (owner.text_at("kind") == "ReplicaSet") name = name.substr(0, name.rfind('-'));
+      is_own = owner.text_at("kind") == "Job" || index.find({"apps/v1", "Deployment", object.namespace_, name, nullptr, {}}) != nullptr;
+    }
+    if (is_own) out.push_back(object);
+  }
+  return out;
 }
 
 void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {

@@ -22,6 +22,9 @@ namespace pvg::reconcile {
 // description of a live object that another owner controls, or an empty string.
 [[nodiscard]] std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
 
+// Returns the live objects without those that only have our labels, such as a Service from `kubectl expose`.
+[[nodiscard]] std::vector<ComparedObject> own_objects(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
+
 // Removes the rendered objects that a teardown must not delete, because the live object does not belong to their resource. If that is a
 // workload, it removes all objects of the resource, including the volumes.
 void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);

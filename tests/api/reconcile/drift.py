@@ -165,6 +165,21 @@ class DriftTest(OperatorCase):
         self.steps()
         self.assertEqual([self.cluster.get(*ZK)["status"].get(key) for key in ("currentVersion", "targetVersion")], [None, "0.2.51"])
 
+    def test_copied_labels_do_not_affect_the_status(self) -> None:
+        self.install(resource(ZK))
+        metadata = {"name": "debug", "namespace": "default", "labels": self.cluster.get("Pod", "zk-0")["metadata"]["labels"]}
+        self.cluster.store({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [{"name": "a", "image": "missing/a:1"}]}})
+        self.steps()
+        self.assertEqual(self.writes, [])
+
+    def test_volumes_without_a_record_cause_an_event(self) -> None:
+        self.install(resource(ZK))
+        self.remove(ZK)
+        for name in self.cluster.uids("PersistentVolumeClaim"):
+            self.cluster.patch("PersistentVolumeClaim", name, {"metadata": {"annotations": None}})
+        self.install(resource(ZK))
+        self.assertIn("NotCompared", [event["reason"] for event in self.events])
+
     def test_failing_read_reaches_the_status(self) -> None:
         self.install(resource(ZK))
         read = self.cluster.read
