@@ -89,7 +89,7 @@ class VolumeCase(unittest.TestCase):
     def lose(self, part: str) -> None:
         self.delete(lambda kind, name: kind == PVC and part in name)
 
-    def strip(self, *fields: str) -> None:
+    def remove_metadata(self, *fields: str) -> None:
         for claim in self.cluster.all(PVC):
             self.cluster.patch(PVC, claim.name, {"metadata": dict.fromkeys(fields)})
 
@@ -141,7 +141,7 @@ class RuleTest(VolumeCase):
     def test_restored_claims_without_metadata_are_counted(self) -> None:
         self.install(HARDENED)
         self.stop()
-        self.strip("annotations", "labels")
+        self.remove_metadata("annotations", "labels")
         self.cluster.patch(PVC, self.shared_claim(), {"metadata": {"labels": {"app.kubernetes.io/managed-by": "pravegagen"}}})
         self.assert_blocked({BK: {"replicas": 4}}, "PVG1918")
         self.assert_blocked({ZK: {"replicas": 1}}, "PVG1918")
@@ -170,7 +170,7 @@ class RuleTest(VolumeCase):
         self.stop()
         self.lose("-zk-")
         self.assert_blocked({BK: None, PV: None}, "PVG1918.*journal-bk-bookie-0")
-        self.strip("annotations")
+        self.remove_metadata("annotations")
         self.plain_apply({BK: None, PV: None})
         self.assert_blocked({}, "PVG1918.*journal-bk-bookie-0")
 
@@ -206,9 +206,15 @@ class RuleTest(VolumeCase):
             self.delete(lambda kind, _: kind == "ConfigMap")
             self.assert_blocked(CONTAINERS, "PVG1903.*container.count")
             self.assertEqual(self.plan({})["findings"], [])
-            self.strip("annotations")
+            self.remove_metadata("annotations")
             self.assertIn("could not be compared", str(self.plan(CONTAINERS)["findings"]))
             self.finish({})
+
+    def test_retained_claims_are_expanded(self) -> None:
+        self.install(ZOOKEEPER)
+        self.stop()
+        self.finish(member_volume("100Gi"))
+        self.assertEqual([self.size(f"data-zk-{i}") for i in range(3)], ["100Gi"] * 3)
 
     def test_outdated_record_does_not_block_a_running_cluster(self) -> None:
         self.install(HARDENED)
@@ -334,7 +340,7 @@ class ReconcileTest(NextTest):
 
     def test_missing_records_are_written(self) -> None:
         self.install(ZOOKEEPER)
-        self.strip("annotations")
+        self.remove_metadata("annotations")
         self.finish({})
         self.assertEqual(self.world.writes, [f"patch {PVC}/data-zk-{i} +{RECORD}" for i in range(3)])
         self.finish({})

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "change/volumes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/expectation.h"
@@ -57,6 +58,25 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
   add_gate(workload, true, replicas_of(workload), stage);
 }
 
+// No later plan would expand these PVCs, because the template then matches. A user chooses the size of a PVC that lacks the labels.
+void expand_retained_claims(const ComparedObject& set, const LiveState& live, Stage& stage) {
+  const std::size_t known = stage.actions.size();
+  const std::int64_t count = std::min(live.pods_with_claims(set, 0), desired_replicas(set.tree));
+  for (const Value& desired : items(at(set.tree, {"spec", "volumeClaimTemplates"}))) {
+    for (ServerPod pod{set, 0}; pod.ordinal < count; ++pod.ordinal) {
+      const ComparedObject* claim = pod.live_claim(live, std::string(metadata_text(desired, "name")) + "-" + pod.name());
+      if (claim == nullptr || !requests_less(claim->tree, desired) || change::is_blank_claim(*claim)) continue;
+      const std::string& size = requested_storage(desired).string();
+      if (at(claim->tree, "status").text_at("phase") == "Bound" && change::has_selector_labels(*claim, set)) {
+        stage.actions.push_back(steps::grow_claim(set.namespace_, claim->name, size));
+      } else {
+        stage.notes.push_back(title_of(*claim) + " requests less than " + size + ". This plan does not expand it.");
+      }
+    }
+  }
+  if (stage.actions.size() > known) stage.notes.emplace_back(kExpansionNote);
+}
+
 }  // namespace
 
 std::int64_t live_pod_count(const ComparedObject& set, const LiveState& live) {
@@ -79,6 +99,7 @@ void add_creation(const Group& group, const ComparedObject& workload, Stage stag
         "The new bookies run alongside the old ones until those are decommissioned. By default, all bookies of one BookkeeperCluster, "
         "old or new, need separate nodes.");
   }
+  expand_retained_claims(workload, state.live, stage);
   annotate_claims(nullptr, workload, state.live, stage);
   if (const std::int64_t pods = live_pod_count(workload, state.live); pods > 0) {
     adopt_pods(workload, pods, state, stage);
