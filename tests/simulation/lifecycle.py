@@ -32,8 +32,9 @@ def check_torn_down(world, delete_data):
     rendered = {(obj["kind"], obj["metadata"]["name"]) for obj in world.driver.render(world.input)}
     for (kind, name), obj in world.cluster.objects.items():
         must_be_deleted = delete_data if kind in safety.VOLUMES else kind == "Pod" or (kind, name) in rendered
-        # The garbage collector cannot delete a cluster-scoped object with a custom resource.
+        # The garbage collector cannot delete a cluster-scoped object with a custom resource, and the operator keeps another tool's objects.
         is_kept = world.driver.name == "reconcile" and not delete_data and "namespace" not in obj["metadata"]
+        is_kept |= world.driver.name == "reconcile" and list(world.cluster.applied.get(obj.uid, ())) == ["gitops"]
         if must_be_deleted and not is_kept and obj.uid not in world.cluster.foreign | world.acquired:
             raise safety.ViolationError(4, f"the teardown is done, but {kind}/{name} remains")
 
@@ -85,6 +86,15 @@ def retained_counts(world):
     return {key: {"replicas": count} for key, count in counts.items() if count}
 
 
+def start_after_abandoned_change(world, change):
+    """The volumes must permit the settings from either after or before the change, if a pod starts for every PVC."""
+    for patch in (change.patch, {}):
+        world.input = Input(world.deployment, Change("start", merged(patch, retained_counts(world))))
+        world.log(f"EVENT the user starts the cluster with {world.input.change.patch}")
+        if world.driver.run(world).state != "rejected":
+            return
+
+
 class Lifecycle:
     def __init__(self, driver, seed):
         self.random = random.Random(f"lifecycle {driver.name} {seed}")
@@ -118,11 +128,14 @@ class Lifecycle:
         self.schedule((*FOREIGN_OBJECTS, events.kill), (1, 2, 3), len(world.driver.render(world.input)))
         tear_down(world, delete_data)
         world.pending = []
-        if result == "done" and not delete_data:
+        change, world.change = world.change, NO_CHANGE
+        if not delete_data:
             bystanders.remove_obstacles(world)
+        if result == "done" and not delete_data:
             check_blocked_recreation(world, self.random.choice(harmful_changes(world)))
-        # After an abandoned change, the user follows the advice to start a pod for every PVC.
-        return self.recreate({} if result or delete_data else retained_counts(world))
+        elif not delete_data:
+            start_after_abandoned_change(world, change)
+        return self.recreate()
 
     def end_faults(self):
         world, cluster = self.world, self.world.cluster
@@ -131,10 +144,9 @@ class Lifecycle:
             cluster.commit(merged(service, {"metadata": {"finalizers": None}}))
         repair(world)
 
-    def recreate(self, counts):
+    def recreate(self):
         world = self.world
-        world.change = NO_CHANGE
-        world.input = Input(world.deployment, Change("recreate", merged(world.input.change.patch, counts)))
+        world.input = Input(world.deployment, Change("recreate", world.input.change.patch))
         world.log(f"EVENT the user recreates the cluster on {len(bystanders.own(world, PVC))} PVCs")
         self.schedule((*FOREIGN_OBJECTS, events.kill), (0, 1), len(world.driver.render(world.input)))
         result = converge(world)

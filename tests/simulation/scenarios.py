@@ -58,9 +58,11 @@ PRAVEGA = {"version": "0.12.0", "zookeeperUri": "zk-client:2181", "pravega": {"c
 UPSTREAM_PRAVEGA = merged(PRAVEGA, {"bookkeeperUri": "bk-bookie-headless:3181", "pravega": {
     "segmentStoreResources": {"limits": {"cpu": "2", "memory": "8Gi"}}, "segmentStoreJVMOptions": ["-Xmx2g", "-XX:MaxDirectMemorySize=3g"],
     "options": {"pravegaservice.cache.size.max": "1073741824"}}})
+# In operator mode, bookies without envVars register under this path.
+DEFAULT_LEDGERS = {"pravega": {"options": {"bookkeeper.ledger.path": "/pravega/pravega-cluster/bookkeeper/ledgers"}}}
 
 HARDENED = Deployment("hardened", {ZK: {"replicas": 3}, BK: APACHE_BOOKIES, PV: PRAVEGA})
-OPERATOR_MODE = Deployment("operator mode", {ZK: {"replicas": 3}, BK: BOOKIES, PV: UPSTREAM_PRAVEGA}, ("mode=operator",))
+OPERATOR_MODE = Deployment("operator mode", {ZK: {"replicas": 3}, BK: BOOKIES, PV: merged(UPSTREAM_PRAVEGA, DEFAULT_LEDGERS)}, ("mode=operator",))
 ZOOKEEPER = Deployment("3 ZooKeeper members", {ZK: {"replicas": 3}})
 LARGE_ZOOKEEPER = Deployment("5 ZooKeeper members", {ZK: {"replicas": 5}})
 UPSTREAM_ZOOKEEPER = Deployment("ZooKeeper in operator mode", {ZK: {"replicas": 5}}, ("mode=operator",))
