@@ -5,6 +5,7 @@ All choices come from a separate random stream, so the seed keeps its change and
 
 import contextlib
 import random
+import re
 
 import bystanders
 import events
@@ -35,6 +36,8 @@ def check_torn_down(world, delete_data):
         # The garbage collector cannot delete a cluster-scoped object with a custom resource, and the operator keeps another tool's objects.
         is_kept = world.driver.name == "reconcile" and not delete_data and "namespace" not in obj["metadata"]
         is_kept |= world.driver.name == "reconcile" and list(world.cluster.applied.get(obj.uid, ())) == ["gitops"]
+        # The PVCs could now belong to the foreign StatefulSet that has taken the name of ours.
+        is_kept |= kind == PVC and any(one["kind"] == "StatefulSet" and f"-{one.name}-" in name for one in world.obstacles)
         if must_be_deleted and not is_kept and obj.uid not in world.cluster.foreign | world.acquired:
             raise safety.ViolationError(4, f"the teardown is done, but {kind}/{name} remains")
 
@@ -54,6 +57,16 @@ def tear_down(world, delete_data):
             raise safety.ViolationError(4, f"the teardown is {outcome.state} without a cause: {outcome.message}")
         world.obstacles, world.zookeeper_users = world.obstacles + world.zookeeper_users, []
         repair(world)
+
+
+def resolve_doubts(world, delete_data):
+    """After a teardown, the user deletes or labels the PVCs whose owner was unclear."""
+    bystanders.remove_obstacles(world)
+    for claim in bystanders.own(world, PVC):
+        if delete_data:
+            world.cluster.remove(claim)
+        elif claim.uid in world.cluster.acquired:
+            world.cluster.patch(PVC, claim.name, {"metadata": {"labels": {"app.kubernetes.io/managed-by": "pravegagen"}}})
 
 
 def harmful_changes(world):
@@ -81,9 +94,12 @@ def check_blocked_recreation(world, change):
 
 def retained_counts(world):
     """Returns the replica counts with which every PVC has a pod."""
-    pods = {claim.name.partition("-")[2] for claim in bystanders.own(world, PVC)}
-    counts = {key: sum(pod.startswith(f"{key[1]}-") for pod in pods) for key in (ZK, BK)}
-    return {key: {"replicas": count} for key, count in counts.items() if count}
+    counts = {}
+    for claim in bystanders.own(world, PVC):
+        if match := re.fullmatch(r"\w+-(zk|bk-bookie)(?:-([abc]))?-(\d+)", claim.name):
+            key, index = ZK if match[1] == "zk" else BK, int(match[3])
+            counts[key] = max(counts.get(key, 0), 1 + (3 * index + "abc".index(match[2]) if match[2] else index))
+    return {key: {"replicas": count} for key, count in counts.items()}
 
 
 def start_after_abandoned_change(world, change):
@@ -129,8 +145,7 @@ class Lifecycle:
         tear_down(world, delete_data)
         world.pending = []
         change, world.change = world.change, NO_CHANGE
-        if not delete_data:
-            bystanders.remove_obstacles(world)
+        resolve_doubts(world, delete_data)
         if result == "done" and not delete_data:
             check_blocked_recreation(world, self.random.choice(harmful_changes(world)))
         elif not delete_data:

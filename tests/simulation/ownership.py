@@ -115,6 +115,12 @@ class Scenarios:
             bystanders.take_name(self.world, self.manifest("Service", "zk-admin-server"), {"app": "zk"})
             self.tear_down()
 
+    def test_teardown_stops_the_pods_of_an_interrupted_recreation(self):
+        self.start(ZOOKEEPER)
+        self.cluster.delete("StatefulSet", "zk", "Orphan")
+        self.cluster.settle()
+        self.tear_down()
+
     def test_name_that_is_taken_during_a_wait_is_a_conflict(self):
         def take_name(world, _):
             return bystanders.take_name(world, self.manifest("ConfigMap", "bk-bookie"), OTHER_RELEASE)
