@@ -106,8 +106,8 @@ is_ours() {
   if [[ -z $fields || $marks || $manager == pravegagen || $zookeeper && $bookie_option ]]; then return 0; fi
   case $1 in
   statefulset/*) [ "$member" = ZookeeperMember ] ;;
-  persistentvolumeclaim/*) [[ $manager/$part == Helm/pravega || $record || ${name%-*} == *"-$app" ]] ;;
-  *) [[ $manager/$part == Helm/pravega || $app && $app == "$release" && $name == "$app"* ]] ;;
+  persistentvolumeclaim/*) [[ $manager/$part == Helm/pravega || $record || ${name%-*} == *"-$app" && ${release:-$app} == "$app" ]] ;;
+  *) [[ $manager/$part == Helm/pravega || $app && $app == "$release" && ${name#"$app"} =~ ^(-configmap|-client|-headless|-admin-server)?$ ]] ;;
   esac
 }
 
@@ -237,9 +237,10 @@ list_selected() {
 
 # Usage: delete_selected PATH TYPE SELECTOR [NAME_PREFIX...]
 delete_selected() {
-  local found name
+  local found name step=delete_object
+  [ "$2" = pod ] || step=delete_if_ours # The selector of ZooKeeper's PVCs is only the label app.
   found=$(list_selected "${@:2}") || exit
-  for name in $found; do poll delete_object "$name" "$1${name#*/}" '' Background true; done
+  for name in $found; do poll "$step" "$name" "$1${name#*/}" '' Background true; done
 }
 
 # Usage: delete_pod SET ORDINAL UID
@@ -388,13 +389,13 @@ read_managers() {
 }
 
 # Usage: take_installed_fields OBJECT RESOURCE_VERSION. The next apply then removes those fields unless its manifest has them. The records
-# of unfinished changes are exempt. Prints the new resourceVersion.
+# of unfinished changes and of other tools are exempt. Prints the new resourceVersion.
 take_installed_fields() {
-  local owned all='{}'
+  local owned all='{}' kept='"f:(pravegagen.io/res|kubectl.kubernetes.io/|meta.helm.sh/|argocd.argoproj.io/)[^"]*":\{\}'
   for owned in ${installed[@]+"${installed[@]}"}; do
     all=$(kube patch --local -f - --type=merge -p '{"fields":'"$owned}" -o 'jsonpath={.fields}' <<<'{"apiVersion":"pravegagen.io/v1alpha1","kind":"Fields","metadata":{"name":"all"},"fields":'"${all:-null}}") || return
   done
-  all=$(sed -E 's#,"f:pravegagen.io/res(tart|izing)":\{\}##g; s#"f:pravegagen.io/res(tart|izing)":\{\},?##' <<<"$all")
+  all=$(sed -E "s#,$kept##g; s#$kept,?##g" <<<"$all")
   [ -z "$removals" ] || removals+=',{"op":"add","path":"/metadata/managedFields/-","value":{"manager":"'$manager'","operation":"Apply","apiVersion":"'$api_version'","fieldsType":"FieldsV1","fieldsV1":'${all:-null}'}}'
   [ -z "$2" ] || removals+=${removals:+,}'{"op":"replace","path":"/metadata/resourceVersion","value":"'$2'"}'
   kube patch "$1" --type=json -p "[$removals]" -o 'jsonpath={.metadata.resourceVersion}'
@@ -415,9 +416,11 @@ update_object() {
   preconditions || return
   [ -z "$metadata$class" ] || whole=$(merged_manifest '{"metadata":{'"$metadata}$class}") || exit
   applied=$(server_side_apply --dry-run=server -o "$compared" <<<"$manifests" 2>/dev/null | sed -E 's/,"[^"]*restartedAt":"[^"]*"//; s/"[^"]*restartedAt":"[^"]*",?//')
-  if replaced=$(kube replace -f - --dry-run=server -o "$compared" <<<"$whole" 2>/dev/null) && [ "$replaced" != "$applied" ]; then
-    read_managers "$1" ''
-    if [[ $foreign && $applied ]]; then
+  replaced=$(kube replace -f - --dry-run=server -o "$compared" <<<"$whole" 2>/dev/null) || replaced=$applied
+  read_managers "$1" "$manager/Apply/"
+  if [[ $replaced != "$applied" || $applied && ${installed[*]-} == *'"f:annotations"'* ]]; then
+    if [[ $applied && ($foreign || $replaced == "$applied") ]]; then
+      read_managers "$1" ''
       replaced=$(take_installed_fields "$1" "$version") || return
     else
       replaced=$(kube replace -f - -o 'jsonpath={.metadata.resourceVersion}' <<<"$whole") || return

@@ -39,9 +39,7 @@ TEST(Ownership, RecognizesEveryGeneratedObjectAndNoCopy) {
       SCOPED_TRACE(of.name + ": " + object_key(object));
       EXPECT_EQ(unchanged.of(object), Standing::own);
       EXPECT_EQ(reduced.of(object), Standing::own);
-      // The input can give the StatefulSet of the segment stores any suffix.
-      const bool has_free_suffix = object.kind == "StatefulSet" && cluster_of(object).kind == "PravegaCluster";
-      object.name = has_free_suffix ? "copy-" + object.name : object.name + "-copy";
+      object.name += "-copy";
       EXPECT_EQ(unchanged.of(object), Standing::unrelated);
       ++checked;
     }

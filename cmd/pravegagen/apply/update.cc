@@ -103,7 +103,9 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
     if (Session::Reply reply = send(replace, replacement); reply.failure) return reply;
   }
   Session::Reply reply = send(apply, manifest);
-  if (!reply.failure) remove_other_installers(session, target, manager_or_default(write.field_manager));
+  // If the replace was rejected, the entries of the other installers still show which fields a later update must remove.
+  if (!reply.failure && (write.difference.is_null() || !replaced.is_null()))
+    remove_other_installers(session, target, manager_or_default(write.field_manager));
   return reply;
 }
 

@@ -44,7 +44,7 @@ std::string list_text(Value::List objects) {
 }  // namespace
 
 void add_admitted_objects(const Inputs& resources, pravegagen::Options options, const KubectlDryRun& run, Inputs& live) {
-  options.format = pravegagen::Format::json;
+  options.format = pravegagen::Format::list;
   const pravegagen::Result result = pravegagen::render(resources.list, options);
   const std::vector<ComparedObject> manifests = objects_in(result.output());
   const pvg::ObjectIndex rendered(manifests);

@@ -100,17 +100,11 @@ bool has_variable_name(const ComparedObject& object, std::string_view suffix) {
     return effective::server_container(object.tree) != nullptr && (selector.text_at("component") == "pravega-segmentstore" ||
                                                                    suffix == concat({"-bookie-", selector.text_at("pravegagen.io/zone")}));
   }
-  if (object.kind == "Service") return at(object.tree, {"spec", "selector"}).text_at("statefulset.kubernetes.io/pod-name") == object.name;
   const std::vector<std::string_view> parts = split(suffix, '-');
   return object.kind == "Job" && parts.size() == 4 && parts[1] == "size" && parts[3].size() == 8;
 }
 
 bool has_generated_name(const ComparedObject& object, const ClusterName& cluster) {
-  if (const Value& spec = at(object.tree, "spec"); object.kind == "Certificate") {
-    const Value::List& hosts = items(at(spec, "dnsNames"));
-    return spec.text_at("secretName") == object.name && !hosts.empty() && hosts.front().is_string() &&
-           hosts.front().string().starts_with(cluster.name + "-");
-  }
   for (const GeneratedNames& row : kGeneratedNames) {
     if (row.cluster_kind != cluster.kind || std::ranges::count(split(row.kinds, ' '), object.kind) == 0) continue;
     for (const std::string_view suffix : split(row.suffixes, ' ')) {
@@ -128,6 +122,17 @@ bool is_from_kubectl_expose(const ComparedObject& object) {
   return object.kind == "Service" && !ports.empty() && (ports.front().text_at("name").empty() || ports.front().text_at("name") == "port-1");
 }
 
+bool has_hardened_label(const Value& object) {
+  const std::string_view manager = own_labels(object).text_at("app.kubernetes.io/managed-by");
+  return manager == "pravegagen" || (manager == "Helm" && own_labels(object).text_at("app.kubernetes.io/part-of") == "pravega");
+}
+
+// Whether operator mode, which lacks that label, can stop rendering such an object.
+bool is_kind_of_operator_mode(const ComparedObject& object, const ClusterName& cluster) {
+  return cluster.kind != "ZookeeperCluster" &&
+         (is_workload(object) || object.kind == "Service" || object.kind == "PodDisruptionBudget" || is_bookie_settings(object.tree));
+}
+
 std::string cluster_key(const ClusterName& cluster) { return concat({cluster.kind, "/", cluster.name, "/", cluster.namespace_}); }
 
 }  // namespace
@@ -142,14 +147,16 @@ bool has_our_marks(const Value& object) {
   // Many ZooKeeper charts and tutorials use the label `app` too.
   const std::string_view kind = object.text_at("kind");
   if (kind == "StatefulSet") return own_labels(at(object, {"spec", "template"})).text_at("kind") == "ZookeeperMember";
-  if (manager == "Helm" && labels.text_at("app.kubernetes.io/part-of") == "pravega") return true;
+  if (has_hardened_label(object)) return true;
   const std::string_view name = metadata_text(object, "name");
   const std::string_view app = labels.text_at("app");
+  const std::string_view release = labels.text_at("release");
   if (kind == "PersistentVolumeClaim") {
     return !at(object, {"metadata", "annotations"}).text_at("pravegagen.io/record").empty() ||
-           name.substr(0, name.rfind('-')).ends_with(concat({"-", app}));
+           (name.substr(0, name.rfind('-')).ends_with(concat({"-", app})) && (release.empty() || release == app));
   }
-  return !app.empty() && app == labels.text_at("release") && name.starts_with(app);
+  return !app.empty() && app == release && name.starts_with(app) &&
+         std::ranges::count(split(" -configmap -client -headless -admin-server", ' '), name.substr(app.size())) > 0;
 }
 
 // A number with more than three digits is more likely the date of a backup.
@@ -166,7 +173,9 @@ Ownership::Ownership(const std::vector<ComparedObject>& rendered, const std::vec
   for (const ClusterName& cluster : replaced) clusters_.emplace(cluster_key(cluster), nullptr);
   for (const ComparedObject& object : rendered) {
     if (is_workload(object)) clusters_.emplace(cluster_key(cluster_of(object)), &object);
-    if (object.kind == "StatefulSet") add_set(object);
+    if (object.kind != "StatefulSet") continue;
+    clusters_[cluster_key(cluster_of(object))] = &object;
+    add_set(object);
   }
   for (const ComparedObject& object : live) {
     if ((object.kind != "StatefulSet" && object.kind != "ConfigMap") || of(object) != Standing::own) continue;
@@ -213,7 +222,8 @@ Standing Ownership::of_rendered(const ComparedObject& live, const ComparedObject
     const std::string_view user = has_no_namespace(live) ? namespace_of_user(live.tree) : "";
     const std::string_view expected = namespace_of_user(rendered.tree);
     const bool serves_others = !user.empty() && !expected.empty() && user != expected;
-    return serves_others || (marked != cluster && has_generated_name(live, marked)) ? Standing::conflict : Standing::own;
+    const bool is_copy = is_from_kubectl_expose(live) && !is_from_kubectl_expose(rendered) && resource_controller(live.tree) == nullptr;
+    return serves_others || is_copy || (marked != cluster && has_generated_name(live, marked)) ? Standing::conflict : Standing::own;
   }
   const bool is_restored = !at(live.tree, {"spec", "dataSource"}).is_null() || !at(live.tree, {"spec", "dataSourceRef"}).is_null();
   if (is_restored && !names_application(own_labels(live.tree))) return Standing::borrowed;
@@ -238,7 +248,11 @@ Standing Ownership::of_member(const ComparedObject& member, const ComparedObject
   const std::string_view key = selector.find("bookkeeper_cluster") != nullptr ? "bookkeeper_cluster"
                                : selector.find("pravega_cluster") != nullptr  ? "pravega_cluster"
                                                                               : "app";
-  if (at(labels, key) == at(selector, key) || (labels.find(key) == nullptr && has_our_marks(member.tree))) return Standing::member;
+  // Another chart of ZooKeeper can use the same name and the same label `app`.
+  const bool is_marked = has_our_marks(member.tree);
+  const bool is_of_release = is_marked || member.kind == "Pod" || at(labels, "release") == at(own_labels(set.tree), "release");
+  if (at(labels, key) == at(selector, key) ? is_of_release : is_marked && labels.find(key) == nullptr && labels.find("app") == nullptr)
+    return Standing::member;
   const bool is_needed = rendered != nullptr && ordinal < replicas_of(*rendered).value_or(1);
   // A StatefulSet uses a restored PVC by its name and adds no labels to it.
   const bool is_used = running != nullptr && ordinal < replicas_of(*running).value_or(1);
@@ -269,12 +283,30 @@ bool Ownership::was_rendered(const ComparedObject& live) const {
   if (found->first != cluster_key(cluster)) return false;
   const std::string_view uid = found->second == nullptr ? "" : metadata_text(found->second->node->origin->root, "uid");
   if (owner != nullptr && (uid.empty() || uid == owner->text_at("uid"))) return true;
-  if (is_from_kubectl_expose(live)) return false;
-  // These objects are named after a StatefulSet, whose suffix the input can set.
-  const bool follows_set = live.kind == "HorizontalPodAutoscaler" || live.kind == "PodMonitor";
-  return has_generated_name(live, cluster) || (live.kind == "Service" && services_.contains(live.namespace_ + "/" + live.name)) ||
-         (follows_set && cluster.kind == "PravegaCluster" &&
-          sets_.contains(object_key({"v1", "Pod", live.namespace_, live.name, nullptr, {}})));
+  if (is_from_kubectl_expose(live) || (!has_hardened_label(live.tree) && !is_kind_of_operator_mode(live, cluster))) return false;
+  // The segment stores can have any suffix. A StatefulSet that is younger than the rendered one is a copy of it, and not its predecessor.
+  const bool is_stores = live.kind == "StatefulSet" && cluster.kind == "PravegaCluster" && found->second != nullptr;
+  const ComparedObject* current = is_stores ? live_.find(*found->second) : nullptr;
+  if (current != nullptr && metadata_text(current->tree, "creationTimestamp") <= metadata_text(live.tree, "creationTimestamp"))
+    return false;
+  return has_generated_name(live, cluster) || has_derived_name(live, cluster);
+}
+
+// These objects are named after a StatefulSet, a Service or a Secret whose name the input can set.
+bool Ownership::has_derived_name(const ComparedObject& live, const ClusterName& cluster) const {
+  const Value& spec = at(live.tree, "spec");
+  const ComparedObject pod{"v1", "Pod", live.namespace_, live.name, nullptr, {}};
+  if (live.kind == "HorizontalPodAutoscaler" || live.kind == "PodMonitor")
+    return cluster.kind == "PravegaCluster" && sets_.contains(object_key(pod));
+  if (live.kind == "Service" && at(spec, "selector").text_at("statefulset.kubernetes.io/pod-name") == live.name) {
+    return cluster.kind != "BookkeeperCluster" && (set_of(pod) != nullptr || live.name.starts_with(cluster.name + "-pravega-segment"));
+  }
+  const Value::List& hosts = items(at(spec, "dnsNames"));
+  const bool is_certificate =
+      live.kind == "Certificate" && spec.text_at("secretName") == live.name && !hosts.empty() && hosts.front().is_string();
+  const ComparedObject service{"v1", "Service", live.namespace_, is_certificate ? hosts.front().string() : live.name, nullptr, {}};
+  return (is_certificate || live.kind == "Service") &&
+         (services_.contains(live.namespace_ + "/" + service.name) || has_generated_name(service, cluster));
 }
 
 }  // namespace pvg

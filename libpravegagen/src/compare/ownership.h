@@ -43,10 +43,11 @@ class Ownership {
   [[nodiscard]] Standing of_rendered(const ComparedObject& live, const ComparedObject& rendered) const;
   [[nodiscard]] Standing of_member(const ComparedObject& member, const ComparedObject& set) const;
   [[nodiscard]] bool was_rendered(const ComparedObject& live) const;
+  [[nodiscard]] bool has_derived_name(const ComparedObject& live, const ClusterName& cluster) const;
 
   ObjectIndex rendered_;
   ObjectIndex live_;
-  std::map<std::string, const ComparedObject*> clusters_;  // The value is a rendered object of the cluster, or nullptr.
+  std::map<std::string, const ComparedObject*> clusters_;  // The value is a rendered workload of the cluster, or nullptr.
   std::map<std::string, const ComparedObject*> sets_;      // The key is the start of the object_key of their pods and PVCs.
   std::set<std::string> services_;                         // The Services that our live objects name, as NAMESPACE/NAME.
 };

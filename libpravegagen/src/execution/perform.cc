@@ -84,6 +84,7 @@ class ActionRun {
       const std::string_view name = metadata_text(live, "name");
       const Value prefix = name.substr(0, name.rfind('-') + 1);
       if (!one.name_prefixes.is_null() && (ordinal_of(name) < 0 || std::ranges::count(items(one.name_prefixes), prefix) == 0)) continue;
+      if (is_foreign(live)) continue;
       if (!is_being_deleted(live)) return guarded(writing(deletion(live), true));
       out = wait_for(reference_of(live), "still exists");
     }

@@ -112,6 +112,7 @@ Action remove_claims(const ComparedObject& set, const Value& labels) {
   Action out = action_on("Delete any remaining PVCs of", set, ", such as those left by a scale-down",
                          op::Delete{.labels = labels, .name_prefixes = std::move(prefixes)});
   out.object = {"v1", "PersistentVolumeClaim", set.namespace_};
+  out.preconditions.is_owned = true;
   return out;
 }
 

@@ -92,10 +92,16 @@ class TeardownPlanner {
 
   // Only ZooKeeper itself knows the clusters of other namespaces.
   void check_other_clusters() {
-    for (const ComparedObject& ensemble : input_.objects) {
-      if (!is_workload(ensemble) || ensemble.node->component != Component::zookeeper) continue;
-      const ComparedObject job = other_clusters_job(ensemble, input_);
-      const ComparedObject* live = input_.live == nullptr ? nullptr : ObjectIndex(*input_.live).find(ensemble);
+    std::vector<const ComparedObject*> ensembles;
+    for (const ComparedObject& object : input_.objects) {
+      if (is_workload(object) && object.node->component == Component::zookeeper) ensembles.push_back(&object);
+    }
+    const std::vector<ComparedObject> jobs = other_clusters_jobs(ensembles, input_);
+    const ObjectIndex index(input_.live == nullptr ? input_.objects : *input_.live);
+    for (std::size_t i = 0; i < jobs.size(); ++i) {
+      const ComparedObject& ensemble = *ensembles[i];
+      const ComparedObject& job = jobs[i];
+      const ComparedObject* live = index.find(ensemble);
       const bool is_down = input_.live != nullptr && (live == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) == 0);
       if (is_down) out_.notes.push_back(title_of(ensemble) + " is not running, so its users in other namespaces cannot be found.");
       if (is_down || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) {

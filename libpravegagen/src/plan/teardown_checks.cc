@@ -16,16 +16,25 @@ namespace pvg {
 
 namespace {
 
+bool can_use_objects(const ComparedObject& object) {
+  return is_workload(object) || (object.kind == "Job" && !has_our_marks(object.tree) && integer_at(object.tree, {"status", "active"}) > 0);
+}
+
 class UserSearch {
  public:
-  UserSearch(const ComparedObject& servers, const TeardownInput& input)
+  UserSearch(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership)
       : servers_(servers), live_(*input.live), ensembles_({&input.objects, input.live}) {
     const ObjectIndex rendered(input.objects);
     config_ = change::server_config(live_.find(servers) == nullptr ? servers : *live_.find(servers), {&live_, &rendered});
     for (const ComparedObject& object : input.objects) {
       if (object.kind == "Service" && object.node->origin == servers.node->origin) {
-        services_.insert(reference_key(object.kind, object.namespace_, object.name));
+        targets_.insert(reference_key(object.kind, object.namespace_, object.name));
       }
+    }
+    for (const ComparedObject& claim : *input.live) {
+      const ComparedObject* set = input.delete_data && is_data(claim) ? ownership.set_of(claim) : nullptr;
+      if (set != nullptr && set->node == servers.node && ownership.of(claim) == Standing::member)
+        targets_.insert(reference_key(claim.kind, claim.namespace_, claim.name));
     }
   }
 
@@ -34,25 +43,25 @@ class UserSearch {
     const auto is_served = [&](const Address& host) { return ensembles_.behind(host.host) == &servers_; };
     const bool shares_ledgers = !config.ledger_path.value.empty() && config.ledger_path.value == config_.ledger_path.value &&
                                 ensembles_.match(config, config_) != change::Match::different;
-    return shares_ledgers || std::ranges::any_of(config.ensemble.hosts, is_served) || names_service(workload);
+    return shares_ledgers || std::ranges::any_of(config.ensemble.hosts, is_served) || references_servers(workload);
   }
 
   // The record on a PVC contains the address of ZooKeeper.
   [[nodiscard]] bool is_recorded_user(const ComparedObject& claim) const {
     ComparedObject record = named_claim(claim.namespace_, claim.name);
     record.tree.set("value", annotation_text(claim.tree, kRecordAnnotation));
-    return names_service(record);
+    return references_servers(record);
   }
 
  private:
   // Any application can name the servers, in its pod template or in a ConfigMap that it reads.
-  [[nodiscard]] bool names_service(const ComparedObject& user) const {
+  [[nodiscard]] bool references_servers(const ComparedObject& user) const {
     bool is_named = false;
     for_each_reference(user, [&](const std::string& key) {
       const ComparedObject* settings = key.starts_with("ConfigMap ")
                                            ? live_.find({"v1", "ConfigMap", user.namespace_, key.substr(key.find('/') + 1), nullptr, {}})
                                            : nullptr;
-      is_named = is_named || services_.contains(key) || (settings != nullptr && is_workload(user) && names_service(*settings));
+      is_named = is_named || targets_.contains(key) || (settings != nullptr && user.kind != "ConfigMap" && references_servers(*settings));
     });
     return is_named;
   }
@@ -61,16 +70,16 @@ class UserSearch {
   ObjectIndex live_;
   change::Ensembles ensembles_;
   effective::ServerConfig config_;
-  std::set<std::string> services_;
+  std::set<std::string> targets_;  // The Services and the deleted PVCs of the servers.
 };
 
 std::vector<std::string> outside_users(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership) {
-  const UserSearch search(servers, input);
+  const UserSearch search(servers, input, ownership);
   const ObjectIndex deleted(input.objects);
   std::vector<std::string> out;
   std::set<ClusterName> clusters;
   for (const ComparedObject& workload : *input.live) {
-    if (!is_workload(workload) || deleted.find(workload) != nullptr) continue;
+    if (!can_use_objects(workload) || deleted.find(workload) != nullptr) continue;
     if ((!input.delete_data && replicas_of(workload) == 0) || !search.is_user(workload)) continue;
     out.push_back(title_of(workload));
     if (!cluster_of(workload).kind.empty()) clusters.insert(cluster_of(workload));
@@ -118,7 +127,7 @@ void keep_shared_objects(TeardownInput& input, Stages& out) {
     if (object.kind != "Service" && (input.delete_data || !is_data(object))) candidates.push_back(&object);
   }
   for (const ComparedObject& object : *input.live) {
-    if (is_workload(object) && rendered.find(object) == nullptr) users.push_back(&object);
+    if (can_use_objects(object) && rendered.find(object) == nullptr) users.push_back(&object);
   }
   for (const KeptObject& kept : take_referenced(candidates, std::move(users))) {
     out.notes.push_back(concat({title_of(*kept.object), " is kept, because ", title_of(*kept.user), " references it."}));

@@ -1,5 +1,7 @@
 #include "plan/teardown_jobs.h"
 
+#include <map>
+#include <set>
 #include <utility>
 
 #include "change/comparison.h"
@@ -64,26 +66,43 @@ ComparedObject metadata_job(const ClusterMetadata& metadata, const Platform& pla
                               platform);
 }
 
-ComparedObject other_clusters_job(const ComparedObject& ensemble, const TeardownInput& input) {
+std::vector<ComparedObject> other_clusters_jobs(const std::vector<const ComparedObject*>& ensembles, const TeardownInput& input) {
   constexpr std::string_view kScript =
 #include "shell/zookeeper-other-clusters.sh.inc"
       ;
   const ObjectIndex rendered(input.objects);
   const ObjectIndex live(input.live == nullptr ? input.objects : *input.live);
-  std::string clusters = "''";
-  for (const ClusterMetadata& metadata : input.metadata) clusters += " -e " + scripts::quoted(metadata.cluster);
-  for (const ComparedObject& object : input.objects) {
-    const std::string path = is_workload(object) ? change::server_config(object, {&rendered, &live}).ledger_path.value : "";
-    const std::string word = path.starts_with("/pravega/") ? " -e " + scripts::quoted(split(path, '/')[2]) : "";
-    if (!clusters.ends_with(word)) clusters += word;
+  const change::Ensembles services({&input.objects});
+  std::map<std::string, std::string> own_clusters;  // The arguments for grep, by the object_key of the ensemble.
+  const auto add = [&](const ComparedObject* ensemble, std::string_view cluster) {
+    const std::string word = " -e " + scripts::quoted(cluster);
+    if (ensemble != nullptr && !own_clusters[object_key(*ensemble)].ends_with(word)) own_clusters[object_key(*ensemble)] += word;
+  };
+  std::set<std::string> with_pravega;
+  for (const ClusterMetadata& metadata : input.metadata) {
+    add(metadata.ensemble, metadata.cluster);
+    if (metadata.ensemble == metadata.neighbour) with_pravega.insert(object_key(*metadata.ensemble));
   }
-  const effective::ServerConfig server = change::server_config(ensemble, {&rendered});
-  const std::string address = concat({names::zookeeper_client(ensemble.name), ":", std::to_string(server.client_port)});
-  std::string script = shell_script(
-      kScript,
-      {{"__SERVERS__", scripts::quoted(address)}, {"__CLUSTERS__", clusters}, {"__FINDING__", scripts::quoted(still_used_key(ensemble))}});
-  return zookeeper_client_job(ensemble, {ensemble.name, "-users", names::kZookeeperCheckJob, server.image, std::move(script), 1},
-                              input.platform);
+  for (const ComparedObject& object : input.objects) {
+    if (object.kind != "StatefulSet") continue;
+    const effective::ServerConfig client = change::server_config(object, {&rendered, &live});
+    if (client.ensemble.hosts.empty() || !client.ledger_path.value.starts_with("/pravega/")) continue;
+    add(services.behind(client.ensemble.hosts.front().host), split(client.ledger_path.value, '/')[2]);
+  }
+  std::vector<ComparedObject> out;
+  for (const ComparedObject* ensemble : ensembles) {
+    const effective::ServerConfig server = change::server_config(*ensemble, {&rendered});
+    const std::string address = concat({names::zookeeper_client(ensemble->name), ":", std::to_string(server.client_port)});
+    std::string script = shell_script(kScript, {{"__SERVERS__", scripts::quoted(address)},
+                                                {"__CLUSTERS__", "''" + own_clusters[object_key(*ensemble)]},
+                                                {"__FINDING__", scripts::quoted(still_used_key(*ensemble))}});
+    // The NetworkPolicies of earlier releases admit only the first label.
+    const std::string_view component =
+        with_pravega.contains(object_key(*ensemble)) ? names::kMetadataRemovalJob : names::kZookeeperCheckJob;
+    out.push_back(
+        zookeeper_client_job(*ensemble, {ensemble->name, "-users", component, server.image, std::move(script), 1}, input.platform));
+  }
+  return out;
 }
 
 }  // namespace pvg

@@ -284,7 +284,7 @@ def decommission_old(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     def lose_node() -> None:
         cluster.power(cluster.nodes[-1], on=False)
         site.stack.kubectl("delete", "pod", dead, "--force", "--grace-period=0")
-        site.stack.kubectl("delete", "pvc", f"journal-{dead}")
+        site.stack.kubectl("delete", "pvc", f"journal-{dead}", "--wait=false")  # kubectl can otherwise wait for the recreated PVC.
         site.status_shows(f"Pod/{dead}: Unschedulable", f"--replace={dead}")
 
     site.scale_down(dead, 3, lose_node)
