@@ -237,10 +237,11 @@ list_selected() {
 
 # Usage: delete_selected PATH TYPE SELECTOR [NAME_PREFIX...]
 delete_selected() {
-  local found name step=delete_object
-  [ "$2" = pod ] || step=delete_if_ours # The selector of ZooKeeper's PVCs is only the label app.
+  local found name
   found=$(list_selected "${@:2}") || exit
-  for name in $found; do poll "$step" "$name" "$1${name#*/}" '' Background true; done
+  for name in $found; do
+    if [ "$2" = pod ] || is_ours "$name"; then poll delete_object "$name" "$1${name#*/}" '' Background true; fi
+  done
 }
 
 # Usage: delete_pod SET ORDINAL UID

@@ -116,6 +116,17 @@ Action remove_claims(const ComparedObject& set, const Value& labels) {
   return out;
 }
 
+Action remove_orphans(const ComparedObject& set) {
+  Value labels = at(set.tree, {"spec", "selector", "matchLabels"});
+  // The selector of ZooKeeper is only the label `app`.
+  if (const Value& kind = at(set.tree, {"spec", "template", "metadata", "labels", "kind"}); !kind.is_null()) labels.set("kind", kind);
+  Action out = action_on("Delete any remaining pods of", set, "",
+                         op::Delete{.labels = std::move(labels), .name_prefixes = Value::list({set.name + "-"})});
+  out.object = {"v1", "Pod", set.namespace_};
+  out.preconditions.removed_pod = {set.name, 0};
+  return out;
+}
+
 Action remove_pods(const ComparedObject& job) {
   Action out = action_on("Delete any remaining pods of", job, "", op::Delete{Value::map({{"job-name", job.name}})});
   out.object = {"v1", "Pod", job.namespace_};

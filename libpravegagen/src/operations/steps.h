@@ -40,6 +40,7 @@ namespace pvg::steps {
 // Does not wait. With `force`, the pod is removed from the API server even if its node does not confirm that it has stopped.
 [[nodiscard]] Action delete_pod(const ComparedObject& set, std::int64_t ordinal, bool force);
 [[nodiscard]] Action remove_claims(const ComparedObject& set, const Value& labels);
+[[nodiscard]] Action remove_orphans(const ComparedObject& set);
 [[nodiscard]] Action remove_pods(const ComparedObject& job);
 
 [[nodiscard]] Action grow_claim(std::string_view namespace_, std::string_view claim, std::string_view size);

@@ -32,7 +32,7 @@ std::string size_of(const ComparedObject& object, std::string_view path) {
 class TeardownPlanner {
  public:
   TeardownPlanner(const TeardownInput& input, const Ownership& ownership, Stages checked)
-      : input_(input), ownership_(ownership), out_(std::move(checked)) {}
+      : input_(input), ownership_(ownership), index_(input.live == nullptr ? input.objects : *input.live), out_(std::move(checked)) {}
 
   Stages plan() {
     for (const ClusterMetadata& metadata : input_.metadata) add_name(metadata.cluster);
@@ -67,6 +67,12 @@ class TeardownPlanner {
     return role == Role::autoscaler || role == Role::external_service;
   }
 
+  // An interrupted plan can have deleted the StatefulSet without its pods.
+  [[nodiscard]] bool may_have_orphans(const ComparedObject& set) const {
+    const ComparedObject* live = input_.live == nullptr ? nullptr : index_.find(set);
+    return live == nullptr || is_being_deleted(live->tree) || integer_at(live->tree, {"status", "replicas"}) < desired_replicas(live->tree);
+  }
+
   void stop(const std::vector<Component>& components, std::string title) {
     Stage stage;
     stage.title = std::move(title);
@@ -83,6 +89,7 @@ class TeardownPlanner {
       const bool is_guarded = object.node->component == Component::bookie || object.node->component == Component::zookeeper;
       if (is_guarded) stage.actions.push_back(guard::permit_deletion(object));
       stage.actions.push_back(steps::remove_with_pods(object));
+      if (object.kind == "StatefulSet" && may_have_orphans(object)) stage.actions.push_back(steps::remove_orphans(object));
     }
     for (const ComparedObject& object : input_.objects) {
       if (is_one(object) && object.node->role == Role::external_service) stage.actions.push_back(steps::remove(object));
@@ -97,11 +104,10 @@ class TeardownPlanner {
       if (is_workload(object) && object.node->component == Component::zookeeper) ensembles.push_back(&object);
     }
     const std::vector<ComparedObject> jobs = other_clusters_jobs(ensembles, input_);
-    const ObjectIndex index(input_.live == nullptr ? input_.objects : *input_.live);
     for (std::size_t i = 0; i < jobs.size(); ++i) {
       const ComparedObject& ensemble = *ensembles[i];
       const ComparedObject& job = jobs[i];
-      const ComparedObject* live = index.find(ensemble);
+      const ComparedObject* live = index_.find(ensemble);
       const bool is_down = input_.live != nullptr && (live == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) == 0);
       if (is_down) out_.notes.push_back(title_of(ensemble) + " is not running, so its users in other namespaces cannot be found.");
       if (is_down || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) {
@@ -257,6 +263,7 @@ class TeardownPlanner {
 
   const TeardownInput& input_;
   const Ownership& ownership_;
+  ObjectIndex index_;  // The live objects, if there are any.
   Stages out_;
   std::vector<Action> failed_checks_;  // They delete the Jobs that can have stopped a previous teardown.
 };

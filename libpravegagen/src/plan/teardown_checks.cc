@@ -26,6 +26,7 @@ class UserSearch {
       : servers_(servers), live_(*input.live), ensembles_({&input.objects, input.live}) {
     const ObjectIndex rendered(input.objects);
     config_ = change::server_config(live_.find(servers) == nullptr ? servers : *live_.find(servers), {&live_, &rendered});
+    rendered_config_ = change::server_config(servers, {&rendered, &live_});
     for (const ComparedObject& object : input.objects) {
       if (object.kind == "Service" && object.node->origin == servers.node->origin) {
         targets_.insert(reference_key(object.kind, object.namespace_, object.name));
@@ -41,9 +42,12 @@ class UserSearch {
   [[nodiscard]] bool is_user(const ComparedObject& workload) const {
     const effective::ServerConfig config = change::server_config(workload, {&live_});
     const auto is_served = [&](const Address& host) { return ensembles_.behind(host.host) == &servers_; };
-    const bool shares_ledgers = !config.ledger_path.value.empty() && config.ledger_path.value == config_.ledger_path.value &&
-                                ensembles_.match(config, config_) != change::Match::different;
-    return shares_ledgers || std::ranges::any_of(config.ensemble.hosts, is_served) || references_servers(workload);
+    const auto shares_ledgers = [&](const effective::ServerConfig& bookies) {
+      return !config.ledger_path.value.empty() && config.ledger_path.value == bookies.ledger_path.value &&
+             ensembles_.match(config, bookies) != change::Match::different;
+    };
+    return shares_ledgers(config_) || shares_ledgers(rendered_config_) || std::ranges::any_of(config.ensemble.hosts, is_served) ||
+           references_servers(workload);
   }
 
   // The record on a PVC contains the address of ZooKeeper.
@@ -70,6 +74,7 @@ class UserSearch {
   ObjectIndex live_;
   change::Ensembles ensembles_;
   effective::ServerConfig config_;
+  effective::ServerConfig rendered_config_;
   std::set<std::string> targets_;  // The Services and the deleted PVCs of the servers.
 };
 
