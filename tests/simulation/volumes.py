@@ -216,6 +216,12 @@ class RuleTest(VolumeCase):
         self.finish(member_volume("100Gi"))
         self.assertEqual([self.size(f"data-zk-{i}") for i in range(3)], ["100Gi"] * 3)
 
+    def test_recreated_ensemble_stores_its_size(self) -> None:
+        self.install(ZOOKEEPER)
+        self.stop()
+        self.finish({ZK: {"replicas": 5}})
+        self.assertRegex(" ".join(self.world.writes), "apply StatefulSet/zk .*apply Job/zk-size-5")
+
     def test_outdated_record_does_not_block_a_running_cluster(self) -> None:
         self.install(HARDENED)
         self.plain_apply(CONTAINERS)

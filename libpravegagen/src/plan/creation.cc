@@ -6,6 +6,7 @@
 #include "change/volumes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/live_claims.h"
@@ -106,6 +107,7 @@ void add_creation(const Group& group, const ComparedObject& workload, Stage stag
   } else {
     stage.actions.push_back(steps::apply({&workload}));
     add_gate(workload, true, replicas_of(workload), stage);
+    if (group.component == Component::zookeeper) store_size_on_retained_claims(workload, state, stage);
   }
   stage.rollback.clear();
   state.out.stages.push_back(std::move(stage));

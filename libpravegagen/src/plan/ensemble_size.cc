@@ -114,4 +114,13 @@ void add_postponed_resize(const ComparedObject& ensemble, RolloutState& state) {
   stage.gates.push_back(begin_resize(ensemble, state, stage.actions));
 }
 
+void store_size_on_retained_claims(const ComparedObject& ensemble, const RolloutState& state, Stage& stage) {
+  const std::int64_t members = state.live.pods_with_claims(ensemble, 0);
+  // In operator mode, kStoredSize reveals an interrupted resize to the next plan.
+  if (members == 0 || (members == desired_replicas(ensemble.tree) && size_job_of(ensemble, state) == nullptr)) return;
+  const Action wait = stage.gates.back();
+  store_size(ensemble, state, stage.gates);
+  stage.gates.push_back(wait);
+}
+
 }  // namespace pvg

@@ -23,4 +23,8 @@ void store_size(const ComparedObject& ensemble, const RolloutState& state, std::
 [[nodiscard]] bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);
 void add_postponed_resize(const ComparedObject& ensemble, RolloutState& state);
 
+// Retained PVCs can contain another size, and members above that size would leave the ensemble whenever they stop. The stage must end with
+// the wait for the new StatefulSet, which is repeated.
+void store_size_on_retained_claims(const ComparedObject& ensemble, const RolloutState& state, Stage& stage);
+
 }  // namespace pvg

@@ -112,8 +112,19 @@ class Recorder {
     if (!version.empty() && is_version_below(record.text_at("version"), version)) record.set("upgradingTo", version);
   }
 
-  // The pods keep running if their ConfigMap is deleted or edited. Settings that match neither the input nor the record are not trusted.
-  static bool runs_configuration(const StoredData& data, const ComparedObject& workload, const effective::ServerConfig& config) {
+  // The pods keep running if their ConfigMap is deleted, replaced or edited. Its options must match the input or the record.
+  [[nodiscard]] bool runs_configuration(const StoredData& data, const ComparedObject& workload,
+                                        const effective::ServerConfig& config) const {
+    const auto is_foreign = [&](const Value& reference) {
+      const ComparedObject* own =
+          rendered_.find({"v1", "ConfigMap", workload.namespace_, std::string(reference.text_at("name")), nullptr, {}});
+      const ComparedObject* live =
+          own == nullptr || own->node == nullptr || own->node->role != Role::config_map ? nullptr : live_.find(*own);
+      return live != nullptr && has_our_marks(own->tree) && !has_our_marks(live->tree);
+    };
+    for (const Value& source : items(at(*config.container, "envFrom"))) {
+      if (is_foreign(at(source, "configMapRef"))) return false;
+    }
     for (const std::string& source : config.unread) {
       if (source.starts_with("ConfigMap/") && std::ranges::count(data.config.unread, source) == 0) return false;
     }
@@ -141,7 +152,7 @@ class Recorder {
       const effective::ServerConfig config = change::public_config(*workload, {&live_.index()});
       if (config.container == nullptr || config.version == data.config.version) return {};
       if (integer_at(workload->tree, {"status", "readyReplicas"}) > 0 && !live_.is_rolling_out(*workload) &&
-          record.text_at("version") != config.version)
+          runs_configuration(data, *workload, config) && record.text_at("version") != config.version)
         record = complete_record(data, *workload, config);
     }
     std::vector<Action> out;
