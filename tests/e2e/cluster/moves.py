@@ -38,15 +38,15 @@ class Owner:
         name = self.stack.controller.removesuffix("-pravega-controller")
         self.typist.types(f"{self.command(f'{words} -o script')} > script.sh\nbash script.sh --yes {name}\n")
 
-    def plans(self) -> None:
-        self.runs("plan --from-cluster")
+    def plans(self, flags: str = "") -> None:
+        self.runs(f"plan --from-cluster {flags}")
         self.typist.types(f"{self.command('diff --from-cluster')}\n")
 
-    def changes(self, what: str, settings: dict[str, object]) -> None:
+    def changes(self, what: str, settings: dict[str, object], flags: str = "") -> None:
         """While a client writes."""
         self.settings.update(settings)
         with timed(what):
-            self.stack.survives(self.plans)
+            self.stack.survives(lambda: self.plans(flags))
 
     def has_none(self, kinds: str, part: str = "") -> None:
         """No object of these kinds has that in its name."""
@@ -129,7 +129,7 @@ def other_volumes(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner = Owner(cluster, pravegagen, {**POLICIES, **TWO_COPIES, f"{BK}.replicas": 2})
     owner.installs()
     owner.typist.types("sed -i 's/{name: bookkeeper}/{name: heirs}/' cluster.yaml\n")
-    owner.changes("moved", {f"{BK}.storage.ledgerVolumeClaimTemplate.storageClassName": "local-path"})
+    owner.changes("moved", {f"{BK}.storage.ledgerVolumeClaimTemplate.storageClassName": "local-path"}, "--accept PVG1906=BookkeeperCluster/bookkeeper")
     owner.has_none("pvc,sts,netpol", "bookkeeper")
     owner.stack.keeps_out("deployment/pravega-pravega-controller", "heirs-bookie-headless/3181")
     owner.stack.recovers()

@@ -106,7 +106,7 @@ def teardown(space: Workspace) -> list[str]:
 
 
 def load_balancer_class(space: Workspace) -> list[str]:
-    """The Services get a loadBalancerClass when they are created, as from the webhook of AWS, and a label that the change must remove."""
+    """The Services get a loadBalancerClass when they are created, as from the webhook of AWS, and an installer's label that the change must remove."""
     annotations = (PV, "spec/pravega/segmentStoreSvcAnnotations")
     space.edit({(PV, "spec/externalAccess"): {"enabled": True, "type": "LoadBalancer"}, annotations: {"example.com/by": "nobody"}})
     failures = []
@@ -115,7 +115,7 @@ def load_balancer_class(space: Workspace) -> list[str]:
             one["spec"]["loadBalancerClass"] = "service.k8s.aws/nlb"
         space.cluster.api.create(one, manager="other")
     for tool, command in (("script", "pravegagen plan --old old.yaml -o script new.yaml >plan.sh; bash plan.sh"), ("apply", "pravegagen apply --yes new.yaml")):
-        space.shell(f"kubectl -n {space.namespace} label service/pv-pravega-segment-store-0 stale=yes")
+        space.shell(f"kubectl -n {space.namespace} label service/pv-pravega-segment-store-0 stale=yes --field-manager=pravega-operator")
         space.edit({annotations: {"example.com/by": tool}})
         space.shell(command)
         service = space.objects("svc")["Service/pv-pravega-segment-store-0"]

@@ -74,13 +74,13 @@ class Killed(Cluster):
                 found.append(f"without copies: {line}")
         return found
 
-    def change(self, path, commands, *options, until_end=True):
+    def change(self, path, commands, *options, until_end=True, accept=()):
         """Goes to the resources of a file, killed after one command, then after two, and so on; or once after so many."""
         before = replicas([o for o in self.api.items("apps/v1", "StatefulSet", self.namespace)])
         failures = []
         with FewestReady(self) as watch:
             for _ in range(MOST_ROUNDS):
-                script = self.tool("plan", "--live", self.snapshot(), *options, "-o", "script", path)
+                script = self.tool("plan", "--live", self.snapshot(), *options, *accept, "-o", "script", path)
                 if "\nstages=0\n" in script:
                     break
                 self.run_until(script, commands, None if until_end else 60)
@@ -143,7 +143,8 @@ def run(plane, report, pravegagen, folder, thorough):
             for way, changes in enumerate(ways, 1):
                 state = edited(state, changes)
                 file = cluster.file(f"killed-{number}-{way}", state)
-                failures += cluster.change(file, 1 if way == len(ways) else left, until_end=way == len(ways))
+                accept = ("--accept", "PVG1906=BookkeeperCluster/bk") if changes is MOVED else ()
+                failures += cluster.change(file, 1 if way == len(ways) else left, until_end=way == len(ways), accept=accept)
             return failures
 
         if not checked(report, f"killed after each command: {name}", all_ways):
