@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Runs what we render, or what the operators' recordings hold, against a real control plane; see README.md."""
 import argparse
+import functools
 import os
 import pathlib
 import signal
@@ -8,6 +9,7 @@ import sys
 import tempfile
 
 from suite import adoption, applying, batch, behaviour, cases, definitions, guard, interference, interrupted, plane as planes, planning, pod_values, prove, random_stacks, schemas, single_edits, stack
+from suite import existing_volumes, foreign_fields, foreign_objects, small_cluster
 from suite.report import Report
 
 ROOT = cases.ROOT
@@ -186,8 +188,25 @@ def interference_checks(options, report, bin_folder):
         plane.stop(options.logs and pathlib.Path(options.logs) / "interference")
 
 
+def small_cluster_checks(name, scenarios, options, report, bin_folder):
+    if not options.pravegagen:
+        report.leave_out(name, "it requires --pravegagen")
+        return
+    plane = planes.Plane(bin_folder, nodes=4)
+    plane.env["PLANE_APISERVER_ARGS"] = foreign_fields.API_SERVER_FLAGS
+    try:
+        plane.start()
+        guard.install(plane, options.pravegagen)
+        with tempfile.TemporaryDirectory(dir=plane.folder) as folder:
+            small_cluster.run(scenarios, plane, report, options.pravegagen, folder, options.cases)
+    finally:
+        plane.stop(options.logs and pathlib.Path(options.logs) / name)
+
+
 GROUPS = {"batch": batch_checks, "definitions": definition_checks, "behaviour": behaviour_checks, "plans": plan_checks, "killed": killed_checks,
-          "adoption": adoption_checks, "apply": apply_checks, "guard": guard_checks, "interference": interference_checks}
+          "adoption": adoption_checks, "apply": apply_checks, "guard": guard_checks, "interference": interference_checks,
+          "ownership": functools.partial(small_cluster_checks, "ownership", {**foreign_objects.SCENARIOS, **foreign_fields.SCENARIOS}),
+          "volumes": functools.partial(small_cluster_checks, "volumes", existing_volumes.SCENARIOS)}
 
 
 def proofs(options, report, bin_folder):

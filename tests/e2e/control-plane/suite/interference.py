@@ -38,7 +38,7 @@ UPDATE = {"apply": "pravegagen apply --yes {} input.yaml",
 TEARDOWN = {"apply": "pravegagen teardown --delete-data --apply --yes input.yaml",
             "script": "pravegagen teardown --delete-data -o script input.yaml >plan.sh; bash plan.sh --yes zk"}
 PVC = "PersistentVolumeClaim"
-VERSIONS = {"StatefulSet": "apps/v1", "Job": "batch/v1"}
+VERSIONS = {"StatefulSet": "apps/v1", "Deployment": "apps/v1", "Job": "batch/v1"}
 Changes = dict[tuple[str, str], Any]
 
 
@@ -51,6 +51,8 @@ class Scenario:
         self.process: Any = None
         self.resources: Any = []
         self.flags = ""
+        for log in ("calls", "output"):
+            (self.folder / log).touch()
         (self.folder / "kubectl").write_text(KUBECTL)
         (self.folder / "kubectl").chmod(0o755)
         (self.folder / "pravegagen").symlink_to(pathlib.Path(cluster.pravegagen).resolve())
@@ -155,8 +157,8 @@ class Scenario:
         self.wait(f"{count} ready pods of {name}", lambda: sum(map(ready, self.objects("Pod", f"{name}-?").values())) == count)
 
     @staticmethod
-    def wait(what: str, condition: Callable[[], object], seconds: float = PATIENCE) -> None:
-        wait_until(what, seconds, lambda: None if condition() else "not reached", pause=0.1)
+    def wait(what: str, condition: Callable[[], object], seconds: float = PATIENCE, pause: float = 0.1) -> None:
+        wait_until(what, seconds, lambda: None if condition() else "not reached", pause=pause)
 
 
 def expect(condition: object, message: str) -> None:
