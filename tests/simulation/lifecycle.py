@@ -10,7 +10,7 @@ import re
 import bystanders
 import events
 import safety
-from cluster.objects import PVC, merged
+from cluster.objects import PVC, at, merged
 from cluster.resources import BK, PV, ZK
 from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, Change, Input, scale
 from simulation import converge, repair, world_of_seed
@@ -83,11 +83,22 @@ def harmful_changes(world):
     return changes
 
 
+def has_record(world, key):
+    prefix, suffix = {ZK: ("data-", ""), BK: ("journal-", ""), PV: ("", "-segment-store")}[key]
+    return any(claim.name.startswith(prefix) and at(claim, "metadata", "annotations", f"pravegagen.io/record{suffix}")
+               for claim in bystanders.own(world, PVC))
+
+
 def check_blocked_recreation(world, change):
     given, world.input = world.input, Input(world.deployment, Change(change.name, merged(world.input.change.patch, change.patch)))
     world.log(f"EVENT the user recreates the cluster with a harmful input: {change.name}")
-    outcome = world.driver.run(world)
-    if outcome.state != "rejected" or bystanders.own(world, "StatefulSet"):
+    if world.driver.name == "script" and not has_record(world, *change.patch):
+        # The cluster was installed from plain manifests, and a teardown script writes no record.
+        with world.driver.connect(world) as gateway:
+            code, script, errors = world.driver.write_script(gateway, world.input)
+        if not code and "could not be compared" not in script + errors:
+            raise safety.ViolationError(1, "the plan does not mention the missing record")
+    elif (outcome := world.driver.run(world)).state != "rejected" or bystanders.own(world, "StatefulSet"):
         raise safety.ViolationError(1, f"the harmful recreation is {outcome.state}: {outcome.message}")
     world.input = given
 
