@@ -222,6 +222,13 @@ class RuleTest(VolumeCase):
         self.finish({ZK: {"replicas": 5}})
         self.assertRegex(" ".join(self.world.writes), "apply StatefulSet/zk .*apply Job/zk-size-5")
 
+    def test_second_pool_gets_no_records_of_pravega(self) -> None:
+        self.install(HARDENED)
+        claim = self.cluster.get(PVC, "journal-bk-bookie-0")
+        record = claim["metadata"]["annotations"][RECORD].replace("bk-bookie", "more-bookie").replace("Cluster/bk", "Cluster/more")
+        self.cluster.store({**claim, "metadata": {"name": "journal-more-bookie-0", "namespace": "default", "annotations": {RECORD: record}}})
+        self.assertNotIn("more-bookie", str(self.plan({})["records"]))
+
     def test_outdated_record_does_not_block_a_running_cluster(self) -> None:
         self.install(HARDENED)
         self.plain_apply(CONTAINERS)

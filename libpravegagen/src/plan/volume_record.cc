@@ -125,8 +125,9 @@ class Recorder {
     for (const Value& source : items(at(*config.container, "envFrom"))) {
       if (is_foreign(at(source, "configMapRef"))) return false;
     }
+    const bool has_defaults = config.ensemble.written.origin.kind == effective::Origin::Kind::image;
     for (const std::string& source : config.unread) {
-      if (source.starts_with("ConfigMap/") && std::ranges::count(data.config.unread, source) == 0) return false;
+      if (source.starts_with("ConfigMap/") && (has_defaults || std::ranges::count(data.config.unread, source) == 0)) return false;
     }
     const Value options = at(change::record_of(workload, config), "options");
     return data.record.is_null() || options == at(data.record, "options") ||
