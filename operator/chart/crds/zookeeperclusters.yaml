@@ -5,22 +5,41 @@ metadata:
 spec:
   group: zookeeper.pravega.io
   names:
+    categories:
+    - pravega
     kind: ZookeeperCluster
     listKind: ZookeeperClusterList
     plural: zookeeperclusters
-    singular: zookeepercluster
     shortNames:
     - zk
-    categories:
-    - pravega
+    singular: zookeepercluster
   scope: Namespaced
   versions:
-  - name: v1beta1
-    served: true
-    storage: true
+  - additionalPrinterColumns:
+    - jsonPath: .spec.replicas
+      name: Replicas
+      type: integer
+    - jsonPath: .status.readyReplicas
+      name: Ready Replicas
+      type: integer
+    - jsonPath: .status.currentVersion
+      name: Version
+      type: string
+    - jsonPath: .spec.image.tag
+      name: Desired Version
+      type: string
+    - jsonPath: .status.internalClientEndpoint
+      name: Internal Endpoint
+      type: string
+    - jsonPath: .status.externalClientEndpoint
+      name: External Endpoint
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1beta1
     schema:
       openAPIV3Schema:
-        type: object
         properties:
           apiVersion:
             type: string
@@ -29,726 +48,1964 @@ spec:
           metadata:
             type: object
           spec:
-            type: object
             properties:
-              image:
-                type: object
+              adminServerService:
                 properties:
-                  repository:
-                    type: string
-                    pattern: ^([^{]*/)?[^/:@{]*$
-                    default: pravega/zookeeper
-                  tag:
-                    type: string
-                    pattern: ^([A-Za-z0-9_][-A-Za-z0-9._]{0,127}(@[^@]*)?)?$
-                    maxLength: 256
-                  pullPolicy:
-                    type: string
-                    enum:
-                    - Always
-                    - Never
-                    - IfNotPresent
-                  distribution:
-                    type: string
-                    enum:
-                    - pravega
-                    - official
-                  version:
-                    type: string
-              labels:
-                type: object
-                additionalProperties:
-                  type: string
-              replicas:
-                type: integer
-                format: int32
-                minimum: 1
-                maximum: 255
-                default: 3
-              ports:
-                type: array
-                items:
-                  type: object
-                  properties:
-                    containerPort:
-                      type: integer
-                      format: int32
-                      minimum: -2147483648
-                      maximum: 2147483647
-                    hostIP:
-                      type: string
-                    hostPort:
-                      type: integer
-                      format: int32
-                      minimum: -2147483648
-                      maximum: 2147483647
-                    name:
-                      type: string
-                    protocol:
-                      type: string
-                      enum:
-                      - SCTP
-                      - TCP
-                      - UDP
-                      - ""
-                  x-kubernetes-preserve-unknown-fields: true
-                  required:
-                  - containerPort
-              pod:
-                type: object
-                properties:
-                  labels:
-                    type: object
+                  annotations:
                     additionalProperties:
                       type: string
-                  nodeSelector:
                     type: object
+                  external:
+                    default: false
+                    type: boolean
+                type: object
+              clientService:
+                properties:
+                  annotations:
                     additionalProperties:
                       type: string
-                  affinity:
                     type: object
-                    properties:
-                      nodeAffinity:
-                        type: object
-                        properties:
-                          preferredDuringSchedulingIgnoredDuringExecution:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                preference:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - Gt
-                                            - In
-                                            - Lt
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchFields:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - Gt
-                                            - In
-                                            - Lt
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                  x-kubernetes-preserve-unknown-fields: true
-                                weight:
-                                  type: integer
-                                  format: int32
-                                  minimum: -2147483648
-                                  maximum: 2147483647
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - preference
-                              - weight
-                          requiredDuringSchedulingIgnoredDuringExecution:
-                            type: object
-                            properties:
-                              nodeSelectorTerms:
-                                type: array
-                                items:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - Gt
-                                            - In
-                                            - Lt
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchFields:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - Gt
-                                            - In
-                                            - Lt
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                  x-kubernetes-preserve-unknown-fields: true
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - nodeSelectorTerms
-                        x-kubernetes-preserve-unknown-fields: true
-                      podAffinity:
-                        type: object
-                        properties:
-                          preferredDuringSchedulingIgnoredDuringExecution:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                podAffinityTerm:
-                                  type: object
-                                  properties:
-                                    labelSelector:
-                                      type: object
-                                      properties:
-                                        matchExpressions:
-                                          type: array
-                                          items:
-                                            type: object
-                                            properties:
-                                              key:
-                                                type: string
-                                              operator:
-                                                type: string
-                                                enum:
-                                                - DoesNotExist
-                                                - Exists
-                                                - In
-                                                - NotIn
-                                              values:
-                                                type: array
-                                                items:
-                                                  type: string
-                                            x-kubernetes-preserve-unknown-fields: true
-                                            required:
-                                            - key
-                                            - operator
-                                        matchLabels:
-                                          type: object
-                                          additionalProperties:
-                                            type: string
-                                            nullable: true
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    matchLabelKeys:
-                                      type: array
-                                      items:
-                                        type: string
-                                    mismatchLabelKeys:
-                                      type: array
-                                      items:
-                                        type: string
-                                    namespaceSelector:
-                                      type: object
-                                      properties:
-                                        matchExpressions:
-                                          type: array
-                                          items:
-                                            type: object
-                                            properties:
-                                              key:
-                                                type: string
-                                              operator:
-                                                type: string
-                                                enum:
-                                                - DoesNotExist
-                                                - Exists
-                                                - In
-                                                - NotIn
-                                              values:
-                                                type: array
-                                                items:
-                                                  type: string
-                                            x-kubernetes-preserve-unknown-fields: true
-                                            required:
-                                            - key
-                                            - operator
-                                        matchLabels:
-                                          type: object
-                                          additionalProperties:
-                                            type: string
-                                            nullable: true
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    namespaces:
-                                      type: array
-                                      items:
-                                        type: string
-                                    topologyKey:
-                                      type: string
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  required:
-                                  - topologyKey
-                                weight:
-                                  type: integer
-                                  format: int32
-                                  minimum: -2147483648
-                                  maximum: 2147483647
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - podAffinityTerm
-                              - weight
-                          requiredDuringSchedulingIgnoredDuringExecution:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                labelSelector:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - In
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchLabels:
-                                      type: object
-                                      additionalProperties:
-                                        type: string
-                                        nullable: true
-                                  x-kubernetes-preserve-unknown-fields: true
-                                matchLabelKeys:
-                                  type: array
-                                  items:
-                                    type: string
-                                mismatchLabelKeys:
-                                  type: array
-                                  items:
-                                    type: string
-                                namespaceSelector:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - In
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchLabels:
-                                      type: object
-                                      additionalProperties:
-                                        type: string
-                                        nullable: true
-                                  x-kubernetes-preserve-unknown-fields: true
-                                namespaces:
-                                  type: array
-                                  items:
-                                    type: string
-                                topologyKey:
-                                  type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - topologyKey
-                        x-kubernetes-preserve-unknown-fields: true
-                      podAntiAffinity:
-                        type: object
-                        properties:
-                          preferredDuringSchedulingIgnoredDuringExecution:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                podAffinityTerm:
-                                  type: object
-                                  properties:
-                                    labelSelector:
-                                      type: object
-                                      properties:
-                                        matchExpressions:
-                                          type: array
-                                          items:
-                                            type: object
-                                            properties:
-                                              key:
-                                                type: string
-                                              operator:
-                                                type: string
-                                                enum:
-                                                - DoesNotExist
-                                                - Exists
-                                                - In
-                                                - NotIn
-                                              values:
-                                                type: array
-                                                items:
-                                                  type: string
-                                            x-kubernetes-preserve-unknown-fields: true
-                                            required:
-                                            - key
-                                            - operator
-                                        matchLabels:
-                                          type: object
-                                          additionalProperties:
-                                            type: string
-                                            nullable: true
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    matchLabelKeys:
-                                      type: array
-                                      items:
-                                        type: string
-                                    mismatchLabelKeys:
-                                      type: array
-                                      items:
-                                        type: string
-                                    namespaceSelector:
-                                      type: object
-                                      properties:
-                                        matchExpressions:
-                                          type: array
-                                          items:
-                                            type: object
-                                            properties:
-                                              key:
-                                                type: string
-                                              operator:
-                                                type: string
-                                                enum:
-                                                - DoesNotExist
-                                                - Exists
-                                                - In
-                                                - NotIn
-                                              values:
-                                                type: array
-                                                items:
-                                                  type: string
-                                            x-kubernetes-preserve-unknown-fields: true
-                                            required:
-                                            - key
-                                            - operator
-                                        matchLabels:
-                                          type: object
-                                          additionalProperties:
-                                            type: string
-                                            nullable: true
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    namespaces:
-                                      type: array
-                                      items:
-                                        type: string
-                                    topologyKey:
-                                      type: string
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  required:
-                                  - topologyKey
-                                weight:
-                                  type: integer
-                                  format: int32
-                                  minimum: -2147483648
-                                  maximum: 2147483647
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - podAffinityTerm
-                              - weight
-                          requiredDuringSchedulingIgnoredDuringExecution:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                labelSelector:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - In
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchLabels:
-                                      type: object
-                                      additionalProperties:
-                                        type: string
-                                        nullable: true
-                                  x-kubernetes-preserve-unknown-fields: true
-                                matchLabelKeys:
-                                  type: array
-                                  items:
-                                    type: string
-                                mismatchLabelKeys:
-                                  type: array
-                                  items:
-                                    type: string
-                                namespaceSelector:
-                                  type: object
-                                  properties:
-                                    matchExpressions:
-                                      type: array
-                                      items:
-                                        type: object
-                                        properties:
-                                          key:
-                                            type: string
-                                          operator:
-                                            type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - In
-                                            - NotIn
-                                          values:
-                                            type: array
-                                            items:
-                                              type: string
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
-                                    matchLabels:
-                                      type: object
-                                      additionalProperties:
-                                        type: string
-                                        nullable: true
-                                  x-kubernetes-preserve-unknown-fields: true
-                                namespaces:
-                                  type: array
-                                  items:
-                                    type: string
-                                topologyKey:
-                                  type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - topologyKey
-                        x-kubernetes-preserve-unknown-fields: true
-                    x-kubernetes-preserve-unknown-fields: true
-                  topologySpreadConstraints:
-                    type: array
+                  type:
+                    type: string
+                type: object
+              config:
+                properties:
+                  additionalConfig:
+                    additionalProperties:
+                      type: string
+                    type: object
+                  autoPurgePurgeInterval:
+                    default: 1
+                    format: int64
+                    type: integer
+                  autoPurgeSnapRetainCount:
+                    default: 3
+                    format: int64
+                    type: integer
+                  commitLogCount:
+                    default: 500
+                    format: int64
+                    type: integer
+                  fourLetterWords:
                     items:
-                      type: object
-                      properties:
-                        labelSelector:
-                          type: object
-                          properties:
-                            matchExpressions:
-                              type: array
-                              items:
-                                type: object
+                      type: string
+                    type: array
+                  globalOutstandingLimit:
+                    default: 1000
+                    format: int64
+                    type: integer
+                  initLimit:
+                    default: 10
+                    format: int64
+                    type: integer
+                  maxClientCnxns:
+                    default: 60
+                    format: int64
+                    type: integer
+                  maxCnxns:
+                    default: 0
+                    format: int64
+                    type: integer
+                  maxSessionTimeout:
+                    format: int64
+                    type: integer
+                  minSessionTimeout:
+                    format: int64
+                    type: integer
+                  preAllocSize:
+                    default: 65536
+                    format: int64
+                    type: integer
+                  quorumListenOnAllIPs:
+                    default: false
+                    type: boolean
+                  snapCount:
+                    default: 10000
+                    format: int64
+                    type: integer
+                  snapSizeLimitInKb:
+                    default: 4194304
+                    format: int64
+                    type: integer
+                  syncLimit:
+                    default: 2
+                    format: int64
+                    type: integer
+                  tickTime:
+                    default: 2000
+                    format: int64
+                    type: integer
+                type: object
+              containers:
+                items:
+                  properties:
+                    args:
+                      items:
+                        type: string
+                      type: array
+                    command:
+                      items:
+                        type: string
+                      type: array
+                    env:
+                      items:
+                        properties:
+                          name:
+                            type: string
+                          value:
+                            type: string
+                          valueFrom:
+                            properties:
+                              configMapKeyRef:
                                 properties:
                                   key:
                                     type: string
-                                  operator:
+                                  name:
                                     type: string
-                                    enum:
-                                    - DoesNotExist
-                                    - Exists
-                                    - In
-                                    - NotIn
-                                  values:
-                                    type: array
-                                    items:
-                                      type: string
+                                  optional:
+                                    type: boolean
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                                - operator
-                            matchLabels:
-                              type: object
-                              additionalProperties:
+                              fieldRef:
+                                properties:
+                                  apiVersion:
+                                    type: string
+                                  fieldPath:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              fileKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                  path:
+                                    type: string
+                                  volumeName:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              resourceFieldRef:
+                                properties:
+                                  containerName:
+                                    type: string
+                                  divisor:
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              secretKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    envFrom:
+                      items:
+                        properties:
+                          configMapRef:
+                            properties:
+                              name:
                                 type: string
-                                nullable: true
+                              optional:
+                                type: boolean
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          prefix:
+                            type: string
+                          secretRef:
+                            properties:
+                              name:
+                                type: string
+                              optional:
+                                type: boolean
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    image:
+                      type: string
+                    imagePullPolicy:
+                      type: string
+                    lifecycle:
+                      properties:
+                        postStart:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  type: array
+                                path:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                                scheme:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            sleep:
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
-                        matchLabelKeys:
+                        preStop:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  type: array
+                                path:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                                scheme:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            sleep:
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        stopSignal:
+                          type: string
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    livenessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    name:
+                      type: string
+                    ports:
+                      items:
+                        properties:
+                          containerPort:
+                            format: int32
+                            type: integer
+                          hostIP:
+                            type: string
+                          hostPort:
+                            format: int32
+                            type: integer
+                          name:
+                            type: string
+                          protocol:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    readinessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    resizePolicy:
+                      items:
+                        properties:
+                          resourceName:
+                            type: string
+                          restartPolicy:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    resources:
+                      properties:
+                        claims:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                              request:
+                                type: string
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           type: array
+                        limits:
+                          additionalProperties:
+                            nullable: true
+                            x-kubernetes-int-or-string: true
+                          type: object
+                        requests:
+                          additionalProperties:
+                            nullable: true
+                            x-kubernetes-int-or-string: true
+                          type: object
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    restartPolicy:
+                      type: string
+                    restartPolicyRules:
+                      items:
+                        properties:
+                          action:
+                            type: string
+                          exitCodes:
+                            properties:
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  format: int32
+                                  type: integer
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    securityContext:
+                      properties:
+                        allowPrivilegeEscalation:
+                          type: boolean
+                        appArmorProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        capabilities:
+                          properties:
+                            add:
+                              items:
+                                type: string
+                              type: array
+                            drop:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        privileged:
+                          type: boolean
+                        procMount:
+                          type: string
+                        readOnlyRootFilesystem:
+                          type: boolean
+                        runAsGroup:
+                          format: int64
+                          type: integer
+                        runAsNonRoot:
+                          type: boolean
+                        runAsUser:
+                          format: int64
+                          type: integer
+                        seLinuxOptions:
+                          properties:
+                            level:
+                              type: string
+                            role:
+                              type: string
+                            type:
+                              type: string
+                            user:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        seccompProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        windowsOptions:
+                          properties:
+                            gmsaCredentialSpec:
+                              type: string
+                            gmsaCredentialSpecName:
+                              type: string
+                            hostProcess:
+                              type: boolean
+                            runAsUserName:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    startupProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    stdin:
+                      type: boolean
+                    stdinOnce:
+                      type: boolean
+                    terminationMessagePath:
+                      type: string
+                    terminationMessagePolicy:
+                      type: string
+                    tty:
+                      type: boolean
+                    volumeDevices:
+                      items:
+                        properties:
+                          devicePath:
+                            type: string
+                          name:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    volumeMounts:
+                      items:
+                        properties:
+                          mountPath:
+                            type: string
+                          mountPropagation:
+                            type: string
+                          name:
+                            type: string
+                          readOnly:
+                            type: boolean
+                          recursiveReadOnly:
+                            type: string
+                          subPath:
+                            type: string
+                          subPathExpr:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    workingDir:
+                      type: string
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                type: array
+              domainName:
+                type: string
+              ephemeral:
+                properties:
+                  emptydirvolumesource:
+                    properties:
+                      medium:
+                        type: string
+                      sizeLimit:
+                        x-kubernetes-int-or-string: true
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                type: object
+              externalAccess:
+                type: string
+              headlessService:
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    type: object
+                type: object
+              image:
+                properties:
+                  distribution:
+                    type: string
+                  pullPolicy:
+                    type: string
+                  repository:
+                    default: pravega/zookeeper
+                    type: string
+                  tag:
+                    maxLength: 256
+                    type: string
+                  version:
+                    type: string
+                type: object
+              initContainers:
+                items:
+                  properties:
+                    args:
+                      items:
+                        type: string
+                      type: array
+                    command:
+                      items:
+                        type: string
+                      type: array
+                    env:
+                      items:
+                        properties:
+                          name:
+                            type: string
+                          value:
+                            type: string
+                          valueFrom:
+                            properties:
+                              configMapKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              fieldRef:
+                                properties:
+                                  apiVersion:
+                                    type: string
+                                  fieldPath:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              fileKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                  path:
+                                    type: string
+                                  volumeName:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              resourceFieldRef:
+                                properties:
+                                  containerName:
+                                    type: string
+                                  divisor:
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              secretKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    type: string
+                                  optional:
+                                    type: boolean
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    envFrom:
+                      items:
+                        properties:
+                          configMapRef:
+                            properties:
+                              name:
+                                type: string
+                              optional:
+                                type: boolean
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          prefix:
+                            type: string
+                          secretRef:
+                            properties:
+                              name:
+                                type: string
+                              optional:
+                                type: boolean
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    image:
+                      type: string
+                    imagePullPolicy:
+                      type: string
+                    lifecycle:
+                      properties:
+                        postStart:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  type: array
+                                path:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                                scheme:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            sleep:
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        preStop:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  type: array
+                                path:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                                scheme:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            sleep:
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                port:
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        stopSignal:
+                          type: string
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    livenessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    name:
+                      type: string
+                    ports:
+                      items:
+                        properties:
+                          containerPort:
+                            format: int32
+                            type: integer
+                          hostIP:
+                            type: string
+                          hostPort:
+                            format: int32
+                            type: integer
+                          name:
+                            type: string
+                          protocol:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    readinessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    resizePolicy:
+                      items:
+                        properties:
+                          resourceName:
+                            type: string
+                          restartPolicy:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    resources:
+                      properties:
+                        claims:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                              request:
+                                type: string
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          type: array
+                        limits:
+                          additionalProperties:
+                            nullable: true
+                            x-kubernetes-int-or-string: true
+                          type: object
+                        requests:
+                          additionalProperties:
+                            nullable: true
+                            x-kubernetes-int-or-string: true
+                          type: object
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    restartPolicy:
+                      type: string
+                    restartPolicyRules:
+                      items:
+                        properties:
+                          action:
+                            type: string
+                          exitCodes:
+                            properties:
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  format: int32
+                                  type: integer
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    securityContext:
+                      properties:
+                        allowPrivilegeEscalation:
+                          type: boolean
+                        appArmorProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        capabilities:
+                          properties:
+                            add:
+                              items:
+                                type: string
+                              type: array
+                            drop:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        privileged:
+                          type: boolean
+                        procMount:
+                          type: string
+                        readOnlyRootFilesystem:
+                          type: boolean
+                        runAsGroup:
+                          format: int64
+                          type: integer
+                        runAsNonRoot:
+                          type: boolean
+                        runAsUser:
+                          format: int64
+                          type: integer
+                        seLinuxOptions:
+                          properties:
+                            level:
+                              type: string
+                            role:
+                              type: string
+                            type:
+                              type: string
+                            user:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        seccompProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                            type:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        windowsOptions:
+                          properties:
+                            gmsaCredentialSpec:
+                              type: string
+                            gmsaCredentialSpecName:
+                              type: string
+                            hostProcess:
+                              type: boolean
+                            runAsUserName:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    startupProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        failureThreshold:
+                          format: int32
+                          type: integer
+                        grpc:
+                          properties:
+                            port:
+                              format: int32
+                              type: integer
+                            service:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            path:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                            scheme:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        initialDelaySeconds:
+                          format: int32
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          type: integer
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                            port:
+                              x-kubernetes-int-or-string: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          type: integer
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    stdin:
+                      type: boolean
+                    stdinOnce:
+                      type: boolean
+                    terminationMessagePath:
+                      type: string
+                    terminationMessagePolicy:
+                      type: string
+                    tty:
+                      type: boolean
+                    volumeDevices:
+                      items:
+                        properties:
+                          devicePath:
+                            type: string
+                          name:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    volumeMounts:
+                      items:
+                        properties:
+                          mountPath:
+                            type: string
+                          mountPropagation:
+                            type: string
+                          name:
+                            type: string
+                          readOnly:
+                            type: boolean
+                          recursiveReadOnly:
+                            type: string
+                          subPath:
+                            type: string
+                          subPathExpr:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      type: array
+                    workingDir:
+                      type: string
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                type: array
+              kubernetesClusterDomain:
+                type: string
+              labels:
+                additionalProperties:
+                  type: string
+                type: object
+              maxUnavailableReplicas:
+                default: 1
+                format: int32
+                type: integer
+              networkPolicyPeers:
+                items:
+                  properties:
+                    ipBlock:
+                      properties:
+                        cidr:
+                          type: string
+                        except:
                           items:
                             type: string
-                        maxSkew:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        minDomains:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        nodeAffinityPolicy:
-                          type: string
-                          enum:
-                          - Honor
-                          - Ignore
-                        nodeTaintsPolicy:
-                          type: string
-                          enum:
-                          - Honor
-                          - Ignore
-                        topologyKey:
-                          type: string
-                        whenUnsatisfiable:
-                          type: string
-                          enum:
-                          - DoNotSchedule
-                          - ScheduleAnyway
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - maxSkew
-                      - topologyKey
-                      - whenUnsatisfiable
-                  resources:
-                    type: object
-                    properties:
-                      claims:
-                        type: array
-                        items:
-                          type: object
-                          properties:
-                            name:
-                              type: string
-                            request:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - name
-                      limits:
-                        type: object
-                        additionalProperties:
-                          x-kubernetes-int-or-string: true
-                          pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                          nullable: true
-                      requests:
-                        type: object
-                        additionalProperties:
-                          x-kubernetes-int-or-string: true
-                          pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                          nullable: true
-                    x-kubernetes-preserve-unknown-fields: true
-                  tolerations:
-                    type: array
-                    items:
+                          type: array
                       type: object
+                    namespaceSelector:
                       properties:
-                        effect:
-                          type: string
-                          enum:
-                          - NoExecute
-                          - NoSchedule
-                          - PreferNoSchedule
-                          - ""
-                        key:
-                          type: string
-                        operator:
-                          type: string
-                          enum:
-                          - Equal
-                          - Exists
-                          - Gt
-                          - Lt
-                          - ""
-                        tolerationSeconds:
-                          type: integer
-                          format: int64
-                        value:
-                          type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                  env:
-                    type: array
-                    items:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  type: string
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          type: array
+                        matchLabels:
+                          additionalProperties:
+                            nullable: true
+                            type: string
+                          type: object
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    podSelector:
+                      properties:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  type: string
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          type: array
+                        matchLabels:
+                          additionalProperties:
+                            nullable: true
+                            type: string
+                          type: object
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                  type: object
+                type: array
+              persistence:
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    type: object
+                  dataLogVolumeClaimTemplate:
+                    properties:
+                      accessModes:
+                        items:
+                          type: string
+                        type: array
+                      dataSource:
+                        properties:
+                          apiGroup:
+                            type: string
+                          kind:
+                            type: string
+                          name:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      dataSourceRef:
+                        properties:
+                          apiGroup:
+                            type: string
+                          kind:
+                            type: string
+                          name:
+                            type: string
+                          namespace:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      resources:
+                        properties:
+                          limits:
+                            additionalProperties:
+                              nullable: true
+                              x-kubernetes-int-or-string: true
+                            type: object
+                          requests:
+                            additionalProperties:
+                              nullable: true
+                              x-kubernetes-int-or-string: true
+                            type: object
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      selector:
+                        properties:
+                          matchExpressions:
+                            items:
+                              properties:
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                values:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                          matchLabels:
+                            additionalProperties:
+                              nullable: true
+                              type: string
+                            type: object
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      storageClassName:
+                        type: string
+                      volumeAttributesClassName:
+                        type: string
+                      volumeMode:
+                        type: string
+                      volumeName:
+                        type: string
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  reclaimPolicy:
+                    default: Retain
+                    type: string
+                  spec:
+                    properties:
+                      accessModes:
+                        items:
+                          type: string
+                        type: array
+                      dataSource:
+                        properties:
+                          apiGroup:
+                            type: string
+                          kind:
+                            type: string
+                          name:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      dataSourceRef:
+                        properties:
+                          apiGroup:
+                            type: string
+                          kind:
+                            type: string
+                          name:
+                            type: string
+                          namespace:
+                            type: string
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      resources:
+                        properties:
+                          limits:
+                            additionalProperties:
+                              nullable: true
+                              x-kubernetes-int-or-string: true
+                            type: object
+                          requests:
+                            additionalProperties:
+                              nullable: true
+                              x-kubernetes-int-or-string: true
+                            type: object
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      selector:
+                        properties:
+                          matchExpressions:
+                            items:
+                              properties:
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                values:
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                          matchLabels:
+                            additionalProperties:
+                              nullable: true
+                              type: string
+                            type: object
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      storageClassName:
+                        type: string
+                      volumeAttributesClassName:
+                        type: string
+                      volumeMode:
+                        type: string
+                      volumeName:
+                        type: string
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                type: object
+              pod:
+                properties:
+                  affinity:
+                    properties:
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                weight:
+                                  format: int32
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      podAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            nullable: true
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    matchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            nullable: true
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    namespaces:
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      type: string
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                weight:
+                                  format: int32
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                namespaces:
+                                  items:
+                                    type: string
+                                  type: array
+                                topologyKey:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      podAntiAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            nullable: true
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    matchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            nullable: true
+                                            type: string
+                                          type: object
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    namespaces:
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      type: string
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                weight:
+                                  format: int32
+                                  type: integer
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  type: array
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      type: array
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      type: object
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                namespaces:
+                                  items:
+                                    type: string
+                                  type: array
+                                topologyKey:
+                                  type: string
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            type: array
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    type: object
+                  createServiceAccount:
+                    type: boolean
+                  env:
+                    items:
                       properties:
                         name:
                           type: string
                         value:
                           type: string
                         valueFrom:
-                          type: object
                           properties:
                             configMapKeyRef:
-                              type: object
                               properties:
                                 key:
                                   type: string
@@ -756,21 +2013,17 @@ spec:
                                   type: string
                                 optional:
                                   type: boolean
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - key
-                            fieldRef:
                               type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            fieldRef:
                               properties:
                                 apiVersion:
                                   type: string
                                 fieldPath:
                                   type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - fieldPath
-                            fileKeyRef:
                               type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            fileKeyRef:
                               properties:
                                 key:
                                   type: string
@@ -780,26 +2033,19 @@ spec:
                                   type: string
                                 volumeName:
                                   type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - key
-                              - path
-                              - volumeName
-                            resourceFieldRef:
                               type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            resourceFieldRef:
                               properties:
                                 containerName:
                                   type: string
                                 divisor:
                                   x-kubernetes-int-or-string: true
-                                  pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
                                 resource:
                                   type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - resource
-                            secretKeyRef:
                               type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            secretKeyRef:
                               properties:
                                 key:
                                   type: string
@@ -807,54 +2053,79 @@ spec:
                                   type: string
                                 optional:
                                   type: boolean
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - key
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - name
-                  annotations:
-                    type: object
+                    type: array
+                  imagePullSecrets:
+                    items:
+                      properties:
+                        name:
+                          type: string
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    type: array
+                  labels:
                     additionalProperties:
                       type: string
-                  securityContext:
                     type: object
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    type: object
+                  resources:
+                    properties:
+                      claims:
+                        items:
+                          properties:
+                            name:
+                              type: string
+                            request:
+                              type: string
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        type: array
+                      limits:
+                        additionalProperties:
+                          nullable: true
+                          x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        additionalProperties:
+                          nullable: true
+                          x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  securityContext:
                     properties:
                       appArmorProfile:
-                        type: object
                         properties:
                           localhostProfile:
                             type: string
                           type:
                             type: string
-                            enum:
-                            - Localhost
-                            - RuntimeDefault
-                            - Unconfined
+                        type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - type
                       fsGroup:
-                        type: integer
                         format: int64
+                        type: integer
                       fsGroupChangePolicy:
                         type: string
-                        enum:
-                        - Always
-                        - OnRootMismatch
                       runAsGroup:
-                        type: integer
                         format: int64
+                        type: integer
                       runAsNonRoot:
                         type: boolean
                       runAsUser:
-                        type: integer
                         format: int64
+                        type: integer
                       seLinuxChangePolicy:
                         type: string
                       seLinuxOptions:
-                        type: object
                         properties:
                           level:
                             type: string
@@ -864,46 +2135,34 @@ spec:
                             type: string
                           user:
                             type: string
+                        type: object
                         x-kubernetes-preserve-unknown-fields: true
                       seccompProfile:
-                        type: object
                         properties:
                           localhostProfile:
                             type: string
                           type:
                             type: string
-                            enum:
-                            - Localhost
-                            - RuntimeDefault
-                            - Unconfined
+                        type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - type
                       supplementalGroups:
-                        type: array
                         items:
-                          type: integer
                           format: int64
+                          type: integer
+                        type: array
                       supplementalGroupsPolicy:
                         type: string
-                        enum:
-                        - Merge
-                        - Strict
                       sysctls:
-                        type: array
                         items:
-                          type: object
                           properties:
                             name:
                               type: string
                             value:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - name
-                          - value
+                        type: array
                       windowsOptions:
-                        type: object
                         properties:
                           gmsaCredentialSpec:
                             type: string
@@ -913,2134 +2172,206 @@ spec:
                             type: boolean
                           runAsUserName:
                             type: string
+                        type: object
                         x-kubernetes-preserve-unknown-fields: true
+                    type: object
                     x-kubernetes-preserve-unknown-fields: true
-                  terminationGracePeriodSeconds:
-                    type: integer
-                    format: int64
-                    minimum: 0
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      type: string
+                    type: object
                   serviceAccountName:
                     type: string
-                    pattern: ^\s*([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?\s*$
-                  imagePullSecrets:
-                    type: array
+                  terminationGracePeriodSeconds:
+                    format: int64
+                    type: integer
+                  tolerations:
                     items:
-                      type: object
                       properties:
-                        name:
+                        effect:
                           type: string
+                        key:
+                          type: string
+                        operator:
+                          type: string
+                        tolerationSeconds:
+                          format: int64
+                          type: integer
+                        value:
+                          type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
-                  createServiceAccount:
-                    type: boolean
-                  serviceAccountAnnotations:
-                    type: object
-                    additionalProperties:
-                      type: string
-              adminServerService:
+                    type: array
+                  topologySpreadConstraints:
+                    items:
+                      properties:
+                        labelSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                nullable: true
+                                type: string
+                              type: object
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        matchLabelKeys:
+                          items:
+                            type: string
+                          type: array
+                        maxSkew:
+                          format: int32
+                          type: integer
+                        minDomains:
+                          format: int32
+                          type: integer
+                        nodeAffinityPolicy:
+                          type: string
+                        nodeTaintsPolicy:
+                          type: string
+                        topologyKey:
+                          type: string
+                        whenUnsatisfiable:
+                          type: string
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    type: array
                 type: object
-                properties:
-                  annotations:
-                    type: object
-                    additionalProperties:
-                      type: string
-                  external:
-                    type: boolean
-                    default: false
-              clientService:
+              podTemplate:
                 type: object
-                properties:
-                  annotations:
-                    type: object
-                    additionalProperties:
+                x-kubernetes-preserve-unknown-fields: true
+              ports:
+                items:
+                  properties:
+                    containerPort:
+                      format: int32
+                      type: integer
+                    hostIP:
                       type: string
-                  type:
-                    type: string
-                    enum:
-                    - ClusterIP
-                    - NodePort
-                    - LoadBalancer
-              triggerRollingRestart:
-                type: boolean
-                default: false
-              headlessService:
+                    hostPort:
+                      format: int32
+                      type: integer
+                    name:
+                      type: string
+                    protocol:
+                      type: string
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                type: array
+              probes:
+                properties:
+                  livenessProbe:
+                    properties:
+                      failureThreshold:
+                        format: int32
+                        type: integer
+                      initialDelaySeconds:
+                        format: int32
+                        type: integer
+                      periodSeconds:
+                        format: int32
+                        type: integer
+                      successThreshold:
+                        format: int32
+                        type: integer
+                      timeoutSeconds:
+                        format: int32
+                        type: integer
+                    type: object
+                  readinessProbe:
+                    properties:
+                      failureThreshold:
+                        format: int32
+                        type: integer
+                      initialDelaySeconds:
+                        format: int32
+                        type: integer
+                      periodSeconds:
+                        format: int32
+                        type: integer
+                      successThreshold:
+                        format: int32
+                        type: integer
+                      timeoutSeconds:
+                        format: int32
+                        type: integer
+                    type: object
                 type: object
-                properties:
-                  annotations:
-                    type: object
-                    additionalProperties:
-                      type: string
+              replicas:
+                default: 3
+                format: int32
+                type: integer
               storageType:
                 type: string
-              persistence:
-                type: object
+              tls:
                 properties:
-                  reclaimPolicy:
+                  keyStoreKey:
                     type: string
-                    enum:
-                    - Delete
-                    - Retain
-                    default: Retain
-                  spec:
-                    type: object
-                    properties:
-                      accessModes:
-                        type: array
-                        items:
-                          type: string
-                          enum:
-                          - ReadOnlyMany
-                          - ReadWriteMany
-                          - ReadWriteOnce
-                          - ReadWriteOncePod
-                          - ""
-                      dataSource:
-                        type: object
-                        properties:
-                          apiGroup:
-                            type: string
-                          kind:
-                            type: string
-                          name:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - kind
-                        - name
-                      dataSourceRef:
-                        type: object
-                        properties:
-                          apiGroup:
-                            type: string
-                          kind:
-                            type: string
-                          name:
-                            type: string
-                          namespace:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - kind
-                        - name
-                      resources:
-                        type: object
-                        properties:
-                          limits:
-                            type: object
-                            additionalProperties:
-                              x-kubernetes-int-or-string: true
-                              pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                              nullable: true
-                          requests:
-                            type: object
-                            additionalProperties:
-                              x-kubernetes-int-or-string: true
-                              pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                              nullable: true
-                        x-kubernetes-preserve-unknown-fields: true
-                      selector:
-                        type: object
-                        properties:
-                          matchExpressions:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                key:
-                                  type: string
-                                operator:
-                                  type: string
-                                  enum:
-                                  - DoesNotExist
-                                  - Exists
-                                  - In
-                                  - NotIn
-                                values:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - key
-                              - operator
-                          matchLabels:
-                            type: object
-                            additionalProperties:
-                              type: string
-                              nullable: true
-                        x-kubernetes-preserve-unknown-fields: true
-                      storageClassName:
-                        type: string
-                      volumeAttributesClassName:
-                        type: string
-                      volumeMode:
-                        type: string
-                        enum:
-                        - Block
-                        - Filesystem
-                      volumeName:
-                        type: string
-                    x-kubernetes-preserve-unknown-fields: true
-                  annotations:
-                    type: object
-                    additionalProperties:
-                      type: string
-                  dataLogVolumeClaimTemplate:
-                    type: object
-                    properties:
-                      accessModes:
-                        type: array
-                        items:
-                          type: string
-                          enum:
-                          - ReadOnlyMany
-                          - ReadWriteMany
-                          - ReadWriteOnce
-                          - ReadWriteOncePod
-                          - ""
-                      dataSource:
-                        type: object
-                        properties:
-                          apiGroup:
-                            type: string
-                          kind:
-                            type: string
-                          name:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - kind
-                        - name
-                      dataSourceRef:
-                        type: object
-                        properties:
-                          apiGroup:
-                            type: string
-                          kind:
-                            type: string
-                          name:
-                            type: string
-                          namespace:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - kind
-                        - name
-                      resources:
-                        type: object
-                        properties:
-                          limits:
-                            type: object
-                            additionalProperties:
-                              x-kubernetes-int-or-string: true
-                              pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                              nullable: true
-                          requests:
-                            type: object
-                            additionalProperties:
-                              x-kubernetes-int-or-string: true
-                              pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                              nullable: true
-                        x-kubernetes-preserve-unknown-fields: true
-                      selector:
-                        type: object
-                        properties:
-                          matchExpressions:
-                            type: array
-                            items:
-                              type: object
-                              properties:
-                                key:
-                                  type: string
-                                operator:
-                                  type: string
-                                  enum:
-                                  - DoesNotExist
-                                  - Exists
-                                  - In
-                                  - NotIn
-                                values:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - key
-                              - operator
-                          matchLabels:
-                            type: object
-                            additionalProperties:
-                              type: string
-                              nullable: true
-                        x-kubernetes-preserve-unknown-fields: true
-                      storageClassName:
-                        type: string
-                      volumeAttributesClassName:
-                        type: string
-                      volumeMode:
-                        type: string
-                        enum:
-                        - Block
-                        - Filesystem
-                      volumeName:
-                        type: string
-                    x-kubernetes-preserve-unknown-fields: true
-              ephemeral:
+                  passwordKey:
+                    type: string
+                  quorum:
+                    type: string
+                  secretName:
+                    type: string
+                  trustStoreKey:
+                    type: string
                 type: object
-                properties:
-                  emptydirvolumesource:
-                    type: object
-                    properties:
-                      medium:
-                        type: string
-                      sizeLimit:
-                        x-kubernetes-int-or-string: true
-                        pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                    x-kubernetes-preserve-unknown-fields: true
-              config:
-                type: object
-                properties:
-                  initLimit:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 10
-                  tickTime:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 107374182
-                    default: 2000
-                  syncLimit:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 2
-                  globalOutstandingLimit:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 1000
-                  preAllocSize:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    default: 65536
-                  snapCount:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 10000
-                  commitLogCount:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 500
-                  snapSizeLimitInKb:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    default: 4194304
-                  maxCnxns:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 0
-                  maxClientCnxns:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 60
-                  minSessionTimeout:
-                    type: integer
-                    format: int64
-                    minimum: -1
-                    maximum: 2147483647
-                  maxSessionTimeout:
-                    type: integer
-                    format: int64
-                    minimum: -1
-                    maximum: 2147483647
-                  autoPurgeSnapRetainCount:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 3
-                  autoPurgePurgeInterval:
-                    type: integer
-                    format: int64
-                    minimum: 0
-                    maximum: 2147483647
-                    default: 1
-                  quorumListenOnAllIPs:
-                    type: boolean
-                    default: false
-                  additionalConfig:
-                    type: object
-                    additionalProperties:
-                      type: string
-                    x-kubernetes-validations:
-                    - rule: "['connection_throttle_tokens' in self ? self['connection_throttle_tokens'] : '0'].all(v0, ['connection_throttle_global_session_weight' in self ? self['connection_throttle_global_session_weight'] : '3'].all(v1, ['connection_throttle_weight_enabled' in self ? self['connection_throttle_weight_enabled'] : 'false'].all(v2, !v0.matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || !v1.matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || !((v2.lowerAscii() in ['true', 'yes', 'on', 't', 'y', '1'])) || (double(v0) * double(v1) <= 2147483647.0))))"
-                      message: the server would not start, because the options (or their defaults) do not satisfy connection_throttle_tokens * connection_throttle_global_session_weight <= 2147483647
-                    - rule: "['connection_throttle_tokens' in self ? self['connection_throttle_tokens'] : '0'].all(v0, ['connection_throttle_local_session_weight' in self ? self['connection_throttle_local_session_weight'] : '1'].all(v1, ['connection_throttle_weight_enabled' in self ? self['connection_throttle_weight_enabled'] : 'false'].all(v2, !v0.matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || !v1.matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || !((v2.lowerAscii() in ['true', 'yes', 'on', 't', 'y', '1'])) || (double(v0) * double(v1) <= 2147483647.0))))"
-                      message: the server would not start, because the options (or their defaults) do not satisfy connection_throttle_tokens * connection_throttle_local_session_weight <= 2147483647
-                  fourLetterWords:
-                    type: array
-                    items:
-                      type: string
-                x-kubernetes-validations:
-                - rule: "!has(self.initLimit) || self.initLimit != 0"
-                  message: "initLimit must not be 0: remove it to use the default"
-                - rule: "!has(self.tickTime) || self.tickTime != 0"
-                  message: "tickTime must not be 0: remove it to use the default"
-                - rule: "!has(self.syncLimit) || self.syncLimit != 0"
-                  message: "syncLimit must not be 0: remove it to use the default"
-              domainName:
-                type: string
-                pattern: ^\s*([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?(\.[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*\.?)?\s*$
-              kubernetesClusterDomain:
-                type: string
-                pattern: ^\s*([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?(\.[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*\.?)?\s*$
-              containers:
-                type: array
+              triggerRollingRestart:
+                default: false
+                type: boolean
+              volumeMounts:
                 items:
-                  type: object
                   properties:
-                    args:
-                      type: array
-                      items:
-                        type: string
-                    command:
-                      type: array
-                      items:
-                        type: string
-                    env:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          name:
-                            type: string
-                          value:
-                            type: string
-                          valueFrom:
-                            type: object
-                            properties:
-                              configMapKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  name:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                              fieldRef:
-                                type: object
-                                properties:
-                                  apiVersion:
-                                    type: string
-                                  fieldPath:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - fieldPath
-                              fileKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                  path:
-                                    type: string
-                                  volumeName:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                                - path
-                                - volumeName
-                              resourceFieldRef:
-                                type: object
-                                properties:
-                                  containerName:
-                                    type: string
-                                  divisor:
-                                    x-kubernetes-int-or-string: true
-                                    pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                                  resource:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - resource
-                              secretKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  name:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                            x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - name
-                    envFrom:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          configMapRef:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              optional:
-                                type: boolean
-                            x-kubernetes-preserve-unknown-fields: true
-                          prefix:
-                            type: string
-                          secretRef:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              optional:
-                                type: boolean
-                            x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-preserve-unknown-fields: true
-                    image:
+                    mountPath:
                       type: string
-                    imagePullPolicy:
+                    mountPropagation:
                       type: string
-                      enum:
-                      - Always
-                      - IfNotPresent
-                      - Never
-                      - ""
-                    lifecycle:
-                      type: object
-                      properties:
-                        postStart:
-                          type: object
-                          properties:
-                            exec:
-                              type: object
-                              properties:
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                            httpGet:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                httpHeaders:
-                                  type: array
-                                  items:
-                                    type: object
-                                    properties:
-                                      name:
-                                        type: string
-                                      value:
-                                        type: string
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - name
-                                    - value
-                                path:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                                scheme:
-                                  type: string
-                                  enum:
-                                  - HTTP
-                                  - HTTPS
-                                  - ""
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                            sleep:
-                              type: object
-                              properties:
-                                seconds:
-                                  type: integer
-                                  format: int64
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - seconds
-                            tcpSocket:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                          x-kubernetes-preserve-unknown-fields: true
-                        preStop:
-                          type: object
-                          properties:
-                            exec:
-                              type: object
-                              properties:
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                            httpGet:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                httpHeaders:
-                                  type: array
-                                  items:
-                                    type: object
-                                    properties:
-                                      name:
-                                        type: string
-                                      value:
-                                        type: string
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - name
-                                    - value
-                                path:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                                scheme:
-                                  type: string
-                                  enum:
-                                  - HTTP
-                                  - HTTPS
-                                  - ""
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                            sleep:
-                              type: object
-                              properties:
-                                seconds:
-                                  type: integer
-                                  format: int64
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - seconds
-                            tcpSocket:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                          x-kubernetes-preserve-unknown-fields: true
-                        stopSignal:
-                          type: string
-                          enum:
-                          - SIGABRT
-                          - SIGALRM
-                          - SIGBUS
-                          - SIGCHLD
-                          - SIGCLD
-                          - SIGCONT
-                          - SIGFPE
-                          - SIGHUP
-                          - SIGILL
-                          - SIGINT
-                          - SIGIO
-                          - SIGIOT
-                          - SIGKILL
-                          - SIGPIPE
-                          - SIGPOLL
-                          - SIGPROF
-                          - SIGPWR
-                          - SIGQUIT
-                          - SIGRTMAX
-                          - SIGRTMAX-1
-                          - SIGRTMAX-10
-                          - SIGRTMAX-11
-                          - SIGRTMAX-12
-                          - SIGRTMAX-13
-                          - SIGRTMAX-14
-                          - SIGRTMAX-2
-                          - SIGRTMAX-3
-                          - SIGRTMAX-4
-                          - SIGRTMAX-5
-                          - SIGRTMAX-6
-                          - SIGRTMAX-7
-                          - SIGRTMAX-8
-                          - SIGRTMAX-9
-                          - SIGRTMIN
-                          - SIGRTMIN+1
-                          - SIGRTMIN+10
-                          - SIGRTMIN+11
-                          - SIGRTMIN+12
-                          - SIGRTMIN+13
-                          - SIGRTMIN+14
-                          - SIGRTMIN+15
-                          - SIGRTMIN+2
-                          - SIGRTMIN+3
-                          - SIGRTMIN+4
-                          - SIGRTMIN+5
-                          - SIGRTMIN+6
-                          - SIGRTMIN+7
-                          - SIGRTMIN+8
-                          - SIGRTMIN+9
-                          - SIGSEGV
-                          - SIGSTKFLT
-                          - SIGSTOP
-                          - SIGSYS
-                          - SIGTERM
-                          - SIGTRAP
-                          - SIGTSTP
-                          - SIGTTIN
-                          - SIGTTOU
-                          - SIGURG
-                          - SIGUSR1
-                          - SIGUSR2
-                          - SIGVTALRM
-                          - SIGWINCH
-                          - SIGXCPU
-                          - SIGXFSZ
-                      x-kubernetes-preserve-unknown-fields: true
-                    livenessProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
                     name:
                       type: string
-                    ports:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          containerPort:
-                            type: integer
-                            format: int32
-                            minimum: -2147483648
-                            maximum: 2147483647
-                          hostIP:
-                            type: string
-                          hostPort:
-                            type: integer
-                            format: int32
-                            minimum: -2147483648
-                            maximum: 2147483647
-                          name:
-                            type: string
-                          protocol:
-                            type: string
-                            enum:
-                            - SCTP
-                            - TCP
-                            - UDP
-                            - ""
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - containerPort
-                    readinessProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
-                    resizePolicy:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          resourceName:
-                            type: string
-                          restartPolicy:
-                            type: string
-                            enum:
-                            - NotRequired
-                            - RestartContainer
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - resourceName
-                        - restartPolicy
-                    resources:
-                      type: object
-                      properties:
-                        claims:
-                          type: array
-                          items:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              request:
-                                type: string
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - name
-                        limits:
-                          type: object
-                          additionalProperties:
-                            x-kubernetes-int-or-string: true
-                            pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                            nullable: true
-                        requests:
-                          type: object
-                          additionalProperties:
-                            x-kubernetes-int-or-string: true
-                            pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                            nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    restartPolicy:
-                      type: string
-                    restartPolicyRules:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          action:
-                            type: string
-                          exitCodes:
-                            type: object
-                            properties:
-                              operator:
-                                type: string
-                              values:
-                                type: array
-                                items:
-                                  type: integer
-                                  format: int32
-                                  minimum: -2147483648
-                                  maximum: 2147483647
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - operator
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - action
-                    securityContext:
-                      type: object
-                      properties:
-                        allowPrivilegeEscalation:
-                          type: boolean
-                        appArmorProfile:
-                          type: object
-                          properties:
-                            localhostProfile:
-                              type: string
-                            type:
-                              type: string
-                              enum:
-                              - Localhost
-                              - RuntimeDefault
-                              - Unconfined
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - type
-                        capabilities:
-                          type: object
-                          properties:
-                            add:
-                              type: array
-                              items:
-                                type: string
-                            drop:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        privileged:
-                          type: boolean
-                        procMount:
-                          type: string
-                          enum:
-                          - Default
-                          - Unmasked
-                        readOnlyRootFilesystem:
-                          type: boolean
-                        runAsGroup:
-                          type: integer
-                          format: int64
-                        runAsNonRoot:
-                          type: boolean
-                        runAsUser:
-                          type: integer
-                          format: int64
-                        seLinuxOptions:
-                          type: object
-                          properties:
-                            level:
-                              type: string
-                            role:
-                              type: string
-                            type:
-                              type: string
-                            user:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        seccompProfile:
-                          type: object
-                          properties:
-                            localhostProfile:
-                              type: string
-                            type:
-                              type: string
-                              enum:
-                              - Localhost
-                              - RuntimeDefault
-                              - Unconfined
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - type
-                        windowsOptions:
-                          type: object
-                          properties:
-                            gmsaCredentialSpec:
-                              type: string
-                            gmsaCredentialSpecName:
-                              type: string
-                            hostProcess:
-                              type: boolean
-                            runAsUserName:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    startupProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
-                    stdin:
+                    readOnly:
                       type: boolean
-                    stdinOnce:
-                      type: boolean
-                    terminationMessagePath:
+                    recursiveReadOnly:
                       type: string
-                    terminationMessagePolicy:
+                    subPath:
                       type: string
-                      enum:
-                      - FallbackToLogsOnError
-                      - File
-                      - ""
-                    tty:
-                      type: boolean
-                    volumeDevices:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          devicePath:
-                            type: string
-                          name:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - devicePath
-                        - name
-                    volumeMounts:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          mountPath:
-                            type: string
-                          mountPropagation:
-                            type: string
-                            enum:
-                            - Bidirectional
-                            - HostToContainer
-                            - None
-                          name:
-                            type: string
-                          readOnly:
-                            type: boolean
-                          recursiveReadOnly:
-                            type: string
-                          subPath:
-                            type: string
-                          subPathExpr:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - mountPath
-                        - name
-                    workingDir:
+                    subPathExpr:
                       type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                  required:
-                  - name
-              initContainers:
-                type: array
-                items:
                   type: object
-                  properties:
-                    args:
-                      type: array
-                      items:
-                        type: string
-                    command:
-                      type: array
-                      items:
-                        type: string
-                    env:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          name:
-                            type: string
-                          value:
-                            type: string
-                          valueFrom:
-                            type: object
-                            properties:
-                              configMapKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  name:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                              fieldRef:
-                                type: object
-                                properties:
-                                  apiVersion:
-                                    type: string
-                                  fieldPath:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - fieldPath
-                              fileKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                  path:
-                                    type: string
-                                  volumeName:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                                - path
-                                - volumeName
-                              resourceFieldRef:
-                                type: object
-                                properties:
-                                  containerName:
-                                    type: string
-                                  divisor:
-                                    x-kubernetes-int-or-string: true
-                                    pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                                  resource:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - resource
-                              secretKeyRef:
-                                type: object
-                                properties:
-                                  key:
-                                    type: string
-                                  name:
-                                    type: string
-                                  optional:
-                                    type: boolean
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - key
-                            x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - name
-                    envFrom:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          configMapRef:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              optional:
-                                type: boolean
-                            x-kubernetes-preserve-unknown-fields: true
-                          prefix:
-                            type: string
-                          secretRef:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              optional:
-                                type: boolean
-                            x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-preserve-unknown-fields: true
-                    image:
-                      type: string
-                    imagePullPolicy:
-                      type: string
-                      enum:
-                      - Always
-                      - IfNotPresent
-                      - Never
-                      - ""
-                    lifecycle:
-                      type: object
-                      properties:
-                        postStart:
-                          type: object
-                          properties:
-                            exec:
-                              type: object
-                              properties:
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                            httpGet:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                httpHeaders:
-                                  type: array
-                                  items:
-                                    type: object
-                                    properties:
-                                      name:
-                                        type: string
-                                      value:
-                                        type: string
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - name
-                                    - value
-                                path:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                                scheme:
-                                  type: string
-                                  enum:
-                                  - HTTP
-                                  - HTTPS
-                                  - ""
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                            sleep:
-                              type: object
-                              properties:
-                                seconds:
-                                  type: integer
-                                  format: int64
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - seconds
-                            tcpSocket:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                          x-kubernetes-preserve-unknown-fields: true
-                        preStop:
-                          type: object
-                          properties:
-                            exec:
-                              type: object
-                              properties:
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                              x-kubernetes-preserve-unknown-fields: true
-                            httpGet:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                httpHeaders:
-                                  type: array
-                                  items:
-                                    type: object
-                                    properties:
-                                      name:
-                                        type: string
-                                      value:
-                                        type: string
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - name
-                                    - value
-                                path:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                                scheme:
-                                  type: string
-                                  enum:
-                                  - HTTP
-                                  - HTTPS
-                                  - ""
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                            sleep:
-                              type: object
-                              properties:
-                                seconds:
-                                  type: integer
-                                  format: int64
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - seconds
-                            tcpSocket:
-                              type: object
-                              properties:
-                                host:
-                                  type: string
-                                port:
-                                  x-kubernetes-int-or-string: true
-                              x-kubernetes-preserve-unknown-fields: true
-                              required:
-                              - port
-                          x-kubernetes-preserve-unknown-fields: true
-                        stopSignal:
-                          type: string
-                          enum:
-                          - SIGABRT
-                          - SIGALRM
-                          - SIGBUS
-                          - SIGCHLD
-                          - SIGCLD
-                          - SIGCONT
-                          - SIGFPE
-                          - SIGHUP
-                          - SIGILL
-                          - SIGINT
-                          - SIGIO
-                          - SIGIOT
-                          - SIGKILL
-                          - SIGPIPE
-                          - SIGPOLL
-                          - SIGPROF
-                          - SIGPWR
-                          - SIGQUIT
-                          - SIGRTMAX
-                          - SIGRTMAX-1
-                          - SIGRTMAX-10
-                          - SIGRTMAX-11
-                          - SIGRTMAX-12
-                          - SIGRTMAX-13
-                          - SIGRTMAX-14
-                          - SIGRTMAX-2
-                          - SIGRTMAX-3
-                          - SIGRTMAX-4
-                          - SIGRTMAX-5
-                          - SIGRTMAX-6
-                          - SIGRTMAX-7
-                          - SIGRTMAX-8
-                          - SIGRTMAX-9
-                          - SIGRTMIN
-                          - SIGRTMIN+1
-                          - SIGRTMIN+10
-                          - SIGRTMIN+11
-                          - SIGRTMIN+12
-                          - SIGRTMIN+13
-                          - SIGRTMIN+14
-                          - SIGRTMIN+15
-                          - SIGRTMIN+2
-                          - SIGRTMIN+3
-                          - SIGRTMIN+4
-                          - SIGRTMIN+5
-                          - SIGRTMIN+6
-                          - SIGRTMIN+7
-                          - SIGRTMIN+8
-                          - SIGRTMIN+9
-                          - SIGSEGV
-                          - SIGSTKFLT
-                          - SIGSTOP
-                          - SIGSYS
-                          - SIGTERM
-                          - SIGTRAP
-                          - SIGTSTP
-                          - SIGTTIN
-                          - SIGTTOU
-                          - SIGURG
-                          - SIGUSR1
-                          - SIGUSR2
-                          - SIGVTALRM
-                          - SIGWINCH
-                          - SIGXCPU
-                          - SIGXFSZ
-                      x-kubernetes-preserve-unknown-fields: true
-                    livenessProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
-                    name:
-                      type: string
-                    ports:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          containerPort:
-                            type: integer
-                            format: int32
-                            minimum: -2147483648
-                            maximum: 2147483647
-                          hostIP:
-                            type: string
-                          hostPort:
-                            type: integer
-                            format: int32
-                            minimum: -2147483648
-                            maximum: 2147483647
-                          name:
-                            type: string
-                          protocol:
-                            type: string
-                            enum:
-                            - SCTP
-                            - TCP
-                            - UDP
-                            - ""
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - containerPort
-                    readinessProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
-                    resizePolicy:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          resourceName:
-                            type: string
-                          restartPolicy:
-                            type: string
-                            enum:
-                            - NotRequired
-                            - RestartContainer
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - resourceName
-                        - restartPolicy
-                    resources:
-                      type: object
-                      properties:
-                        claims:
-                          type: array
-                          items:
-                            type: object
-                            properties:
-                              name:
-                                type: string
-                              request:
-                                type: string
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - name
-                        limits:
-                          type: object
-                          additionalProperties:
-                            x-kubernetes-int-or-string: true
-                            pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                            nullable: true
-                        requests:
-                          type: object
-                          additionalProperties:
-                            x-kubernetes-int-or-string: true
-                            pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
-                            nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    restartPolicy:
-                      type: string
-                    restartPolicyRules:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          action:
-                            type: string
-                          exitCodes:
-                            type: object
-                            properties:
-                              operator:
-                                type: string
-                              values:
-                                type: array
-                                items:
-                                  type: integer
-                                  format: int32
-                                  minimum: -2147483648
-                                  maximum: 2147483647
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - operator
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - action
-                    securityContext:
-                      type: object
-                      properties:
-                        allowPrivilegeEscalation:
-                          type: boolean
-                        appArmorProfile:
-                          type: object
-                          properties:
-                            localhostProfile:
-                              type: string
-                            type:
-                              type: string
-                              enum:
-                              - Localhost
-                              - RuntimeDefault
-                              - Unconfined
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - type
-                        capabilities:
-                          type: object
-                          properties:
-                            add:
-                              type: array
-                              items:
-                                type: string
-                            drop:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        privileged:
-                          type: boolean
-                        procMount:
-                          type: string
-                          enum:
-                          - Default
-                          - Unmasked
-                        readOnlyRootFilesystem:
-                          type: boolean
-                        runAsGroup:
-                          type: integer
-                          format: int64
-                        runAsNonRoot:
-                          type: boolean
-                        runAsUser:
-                          type: integer
-                          format: int64
-                        seLinuxOptions:
-                          type: object
-                          properties:
-                            level:
-                              type: string
-                            role:
-                              type: string
-                            type:
-                              type: string
-                            user:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        seccompProfile:
-                          type: object
-                          properties:
-                            localhostProfile:
-                              type: string
-                            type:
-                              type: string
-                              enum:
-                              - Localhost
-                              - RuntimeDefault
-                              - Unconfined
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - type
-                        windowsOptions:
-                          type: object
-                          properties:
-                            gmsaCredentialSpec:
-                              type: string
-                            gmsaCredentialSpecName:
-                              type: string
-                            hostProcess:
-                              type: boolean
-                            runAsUserName:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    startupProbe:
-                      type: object
-                      properties:
-                        exec:
-                          type: object
-                          properties:
-                            command:
-                              type: array
-                              items:
-                                type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                        failureThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        grpc:
-                          type: object
-                          properties:
-                            port:
-                              type: integer
-                              format: int32
-                              minimum: -2147483648
-                              maximum: 2147483647
-                            service:
-                              type: string
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        httpGet:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            httpHeaders:
-                              type: array
-                              items:
-                                type: object
-                                properties:
-                                  name:
-                                    type: string
-                                  value:
-                                    type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - name
-                                - value
-                            path:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                            scheme:
-                              type: string
-                              enum:
-                              - HTTP
-                              - HTTPS
-                              - ""
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        initialDelaySeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        periodSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        successThreshold:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                        tcpSocket:
-                          type: object
-                          properties:
-                            host:
-                              type: string
-                            port:
-                              x-kubernetes-int-or-string: true
-                          x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - port
-                        terminationGracePeriodSeconds:
-                          type: integer
-                          format: int64
-                        timeoutSeconds:
-                          type: integer
-                          format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
-                      x-kubernetes-preserve-unknown-fields: true
-                    stdin:
-                      type: boolean
-                    stdinOnce:
-                      type: boolean
-                    terminationMessagePath:
-                      type: string
-                    terminationMessagePolicy:
-                      type: string
-                      enum:
-                      - FallbackToLogsOnError
-                      - File
-                      - ""
-                    tty:
-                      type: boolean
-                    volumeDevices:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          devicePath:
-                            type: string
-                          name:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - devicePath
-                        - name
-                    volumeMounts:
-                      type: array
-                      items:
-                        type: object
-                        properties:
-                          mountPath:
-                            type: string
-                          mountPropagation:
-                            type: string
-                            enum:
-                            - Bidirectional
-                            - HostToContainer
-                            - None
-                          name:
-                            type: string
-                          readOnly:
-                            type: boolean
-                          recursiveReadOnly:
-                            type: string
-                          subPath:
-                            type: string
-                          subPathExpr:
-                            type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                        - mountPath
-                        - name
-                    workingDir:
-                      type: string
                   x-kubernetes-preserve-unknown-fields: true
-                  required:
-                  - name
+                type: array
               volumes:
-                type: array
                 items:
-                  type: object
                   properties:
                     awsElasticBlockStore:
-                      type: object
                       properties:
                         fsType:
                           type: string
                         partition:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         readOnly:
                           type: boolean
                         volumeID:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - volumeID
-                    azureDisk:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    azureDisk:
                       properties:
                         cachingMode:
                           type: string
-                          enum:
-                          - None
-                          - ReadOnly
-                          - ReadWrite
                         diskName:
                           type: string
                         diskURI:
@@ -3049,18 +2380,11 @@ spec:
                           type: string
                         kind:
                           type: string
-                          enum:
-                          - Dedicated
-                          - Managed
-                          - Shared
                         readOnly:
                           type: boolean
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - diskName
-                      - diskURI
-                    azureFile:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    azureFile:
                       properties:
                         readOnly:
                           type: boolean
@@ -3068,17 +2392,14 @@ spec:
                           type: string
                         shareName:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - secretName
-                      - shareName
-                    cephfs:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    cephfs:
                       properties:
                         monitors:
-                          type: array
                           items:
                             type: string
+                          type: array
                         path:
                           type: string
                         readOnly:
@@ -3086,185 +2407,156 @@ spec:
                         secretFile:
                           type: string
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         user:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - monitors
-                    cinder:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    cinder:
                       properties:
                         fsType:
                           type: string
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         volumeID:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - volumeID
-                    configMap:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    configMap:
                       properties:
                         defaultMode:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         items:
-                          type: array
                           items:
-                            type: object
                             properties:
                               key:
                                 type: string
                               mode:
-                                type: integer
                                 format: int32
-                                minimum: -2147483648
-                                maximum: 2147483647
+                                type: integer
                               path:
                                 type: string
+                            type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - key
-                            - path
+                          type: array
                         name:
                           type: string
                         optional:
                           type: boolean
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     csi:
-                      type: object
                       properties:
                         driver:
                           type: string
                         fsType:
                           type: string
                         nodePublishSecretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         readOnly:
                           type: boolean
                         volumeAttributes:
-                          type: object
                           additionalProperties:
-                            type: string
                             nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - driver
-                    downwardAPI:
+                            type: string
+                          type: object
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    downwardAPI:
                       properties:
                         defaultMode:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         items:
-                          type: array
                           items:
-                            type: object
                             properties:
                               fieldRef:
-                                type: object
                                 properties:
                                   apiVersion:
                                     type: string
                                   fieldPath:
                                     type: string
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - fieldPath
                               mode:
-                                type: integer
                                 format: int32
-                                minimum: -2147483648
-                                maximum: 2147483647
+                                type: integer
                               path:
                                 type: string
                               resourceFieldRef:
-                                type: object
                                 properties:
                                   containerName:
                                     type: string
                                   divisor:
                                     x-kubernetes-int-or-string: true
-                                    pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
                                   resource:
                                     type: string
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - resource
+                            type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - path
+                          type: array
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     emptyDir:
-                      type: object
                       properties:
                         medium:
                           type: string
                         sizeLimit:
                           x-kubernetes-int-or-string: true
-                          pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     ephemeral:
-                      type: object
                       properties:
                         volumeClaimTemplate:
-                          type: object
                           properties:
                             metadata:
-                              type: object
                               properties:
                                 annotations:
-                                  type: object
                                   additionalProperties:
-                                    type: string
                                     nullable: true
+                                    type: string
+                                  type: object
                                 creationTimestamp:
-                                  type: string
                                   format: date-time
+                                  type: string
                                 deletionGracePeriodSeconds:
-                                  type: integer
                                   format: int64
+                                  type: integer
                                 deletionTimestamp:
-                                  type: string
                                   format: date-time
+                                  type: string
                                 finalizers:
-                                  type: array
                                   items:
                                     type: string
+                                  type: array
                                 generateName:
                                   type: string
                                 generation:
-                                  type: integer
                                   format: int64
+                                  type: integer
                                 labels:
-                                  type: object
                                   additionalProperties:
-                                    type: string
                                     nullable: true
+                                    type: string
+                                  type: object
                                 managedFields:
-                                  type: array
                                   items:
-                                    type: object
                                     properties:
                                       apiVersion:
                                         type: string
@@ -3279,17 +2571,17 @@ spec:
                                       subresource:
                                         type: string
                                       time:
-                                        type: string
                                         format: date-time
+                                        type: string
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
+                                  type: array
                                 name:
                                   type: string
                                 namespace:
                                   type: string
                                 ownerReferences:
-                                  type: array
                                   items:
-                                    type: object
                                     properties:
                                       apiVersion:
                                         type: string
@@ -3303,34 +2595,24 @@ spec:
                                         type: string
                                       uid:
                                         type: string
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
-                                    required:
-                                    - apiVersion
-                                    - kind
-                                    - name
-                                    - uid
+                                  type: array
                                 resourceVersion:
                                   type: string
                                 selfLink:
                                   type: string
                                 uid:
                                   type: string
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             spec:
-                              type: object
                               properties:
                                 accessModes:
-                                  type: array
                                   items:
                                     type: string
-                                    enum:
-                                    - ReadOnlyMany
-                                    - ReadWriteMany
-                                    - ReadWriteOnce
-                                    - ReadWriteOncePod
-                                    - ""
+                                  type: array
                                 dataSource:
-                                  type: object
                                   properties:
                                     apiGroup:
                                       type: string
@@ -3338,12 +2620,9 @@ spec:
                                       type: string
                                     name:
                                       type: string
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  required:
-                                  - kind
-                                  - name
-                                dataSourceRef:
                                   type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                dataSourceRef:
                                   properties:
                                     apiGroup:
                                       type: string
@@ -3353,56 +2632,44 @@ spec:
                                       type: string
                                     namespace:
                                       type: string
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  required:
-                                  - kind
-                                  - name
-                                resources:
                                   type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                resources:
                                   properties:
                                     limits:
-                                      type: object
                                       additionalProperties:
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
                                         nullable: true
+                                        x-kubernetes-int-or-string: true
+                                      type: object
                                     requests:
-                                      type: object
                                       additionalProperties:
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
                                         nullable: true
+                                        x-kubernetes-int-or-string: true
+                                      type: object
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 selector:
-                                  type: object
                                   properties:
                                     matchExpressions:
-                                      type: array
                                       items:
-                                        type: object
                                         properties:
                                           key:
                                             type: string
                                           operator:
                                             type: string
-                                            enum:
-                                            - DoesNotExist
-                                            - Exists
-                                            - In
-                                            - NotIn
                                           values:
-                                            type: array
                                             items:
                                               type: string
+                                            type: array
+                                        type: object
                                         x-kubernetes-preserve-unknown-fields: true
-                                        required:
-                                        - key
-                                        - operator
+                                      type: array
                                     matchLabels:
-                                      type: object
                                       additionalProperties:
-                                        type: string
                                         nullable: true
+                                        type: string
+                                      type: object
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 storageClassName:
                                   type: string
@@ -3410,87 +2677,76 @@ spec:
                                   type: string
                                 volumeMode:
                                   type: string
-                                  enum:
-                                  - Block
-                                  - Filesystem
                                 volumeName:
                                   type: string
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
-                          required:
-                          - spec
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     fc:
-                      type: object
                       properties:
                         fsType:
                           type: string
                         lun:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         readOnly:
                           type: boolean
                         targetWWNs:
-                          type: array
                           items:
                             type: string
+                          type: array
                         wwids:
-                          type: array
                           items:
                             type: string
+                          type: array
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     flexVolume:
-                      type: object
                       properties:
                         driver:
                           type: string
                         fsType:
                           type: string
                         options:
-                          type: object
                           additionalProperties:
-                            type: string
                             nullable: true
+                            type: string
+                          type: object
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - driver
-                    flocker:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    flocker:
                       properties:
                         datasetName:
                           type: string
                         datasetUUID:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     gcePersistentDisk:
-                      type: object
                       properties:
                         fsType:
                           type: string
                         partition:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         pdName:
                           type: string
                         readOnly:
                           type: boolean
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - pdName
-                    gitRepo:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    gitRepo:
                       properties:
                         directory:
                           type: string
@@ -3498,11 +2754,9 @@ spec:
                           type: string
                         revision:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - repository
-                    glusterfs:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    glusterfs:
                       properties:
                         endpoints:
                           type: string
@@ -3510,44 +2764,25 @@ spec:
                           type: string
                         readOnly:
                           type: boolean
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - endpoints
-                      - path
-                    hostPath:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    hostPath:
                       properties:
                         path:
                           type: string
                         type:
                           type: string
-                          enum:
-                          - BlockDevice
-                          - CharDevice
-                          - Directory
-                          - DirectoryOrCreate
-                          - File
-                          - FileOrCreate
-                          - Socket
-                          - ""
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - path
-                    image:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    image:
                       properties:
                         pullPolicy:
                           type: string
-                          enum:
-                          - Always
-                          - IfNotPresent
-                          - Never
-                          - ""
                         reference:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     iscsi:
-                      type: object
                       properties:
                         chapAuthDiscovery:
                           type: boolean
@@ -3562,33 +2797,27 @@ spec:
                         iscsiInterface:
                           type: string
                         lun:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         portals:
-                          type: array
                           items:
                             type: string
+                          type: array
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         targetPortal:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - iqn
-                      - lun
-                      - targetPortal
                     name:
                       type: string
                     nfs:
-                      type: object
                       properties:
                         path:
                           type: string
@@ -3596,32 +2825,25 @@ spec:
                           type: boolean
                         server:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - path
-                      - server
-                    persistentVolumeClaim:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    persistentVolumeClaim:
                       properties:
                         claimName:
                           type: string
                         readOnly:
                           type: boolean
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - claimName
-                    photonPersistentDisk:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    photonPersistentDisk:
                       properties:
                         fsType:
                           type: string
                         pdID:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - pdID
-                    portworxVolume:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    portworxVolume:
                       properties:
                         fsType:
                           type: string
@@ -3629,55 +2851,40 @@ spec:
                           type: boolean
                         volumeID:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - volumeID
-                    projected:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    projected:
                       properties:
                         defaultMode:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         sources:
-                          type: array
                           items:
-                            type: object
                             properties:
                               clusterTrustBundle:
-                                type: object
                                 properties:
                                   labelSelector:
-                                    type: object
                                     properties:
                                       matchExpressions:
-                                        type: array
                                         items:
-                                          type: object
                                           properties:
                                             key:
                                               type: string
                                             operator:
                                               type: string
-                                              enum:
-                                              - DoesNotExist
-                                              - Exists
-                                              - In
-                                              - NotIn
                                             values:
-                                              type: array
                                               items:
                                                 type: string
+                                              type: array
+                                          type: object
                                           x-kubernetes-preserve-unknown-fields: true
-                                          required:
-                                          - key
-                                          - operator
+                                        type: array
                                       matchLabels:
-                                        type: object
                                         additionalProperties:
-                                          type: string
                                           nullable: true
+                                          type: string
+                                        type: object
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   name:
                                     type: string
@@ -3687,79 +2894,63 @@ spec:
                                     type: string
                                   signerName:
                                     type: string
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - path
-                              configMap:
                                 type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              configMap:
                                 properties:
                                   items:
-                                    type: array
                                     items:
-                                      type: object
                                       properties:
                                         key:
                                           type: string
                                         mode:
-                                          type: integer
                                           format: int32
-                                          minimum: -2147483648
-                                          maximum: 2147483647
+                                          type: integer
                                         path:
                                           type: string
+                                      type: object
                                       x-kubernetes-preserve-unknown-fields: true
-                                      required:
-                                      - key
-                                      - path
+                                    type: array
                                   name:
                                     type: string
                                   optional:
                                     type: boolean
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               downwardAPI:
-                                type: object
                                 properties:
                                   items:
-                                    type: array
                                     items:
-                                      type: object
                                       properties:
                                         fieldRef:
-                                          type: object
                                           properties:
                                             apiVersion:
                                               type: string
                                             fieldPath:
                                               type: string
+                                          type: object
                                           x-kubernetes-preserve-unknown-fields: true
-                                          required:
-                                          - fieldPath
                                         mode:
-                                          type: integer
                                           format: int32
-                                          minimum: -2147483648
-                                          maximum: 2147483647
+                                          type: integer
                                         path:
                                           type: string
                                         resourceFieldRef:
-                                          type: object
                                           properties:
                                             containerName:
                                               type: string
                                             divisor:
                                               x-kubernetes-int-or-string: true
-                                              pattern: ^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$
                                             resource:
                                               type: string
+                                          type: object
                                           x-kubernetes-preserve-unknown-fields: true
-                                          required:
-                                          - resource
+                                      type: object
                                       x-kubernetes-preserve-unknown-fields: true
-                                      required:
-                                      - path
+                                    type: array
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               podCertificate:
-                                type: object
                                 properties:
                                   certificateChainPath:
                                     type: string
@@ -3770,64 +2961,55 @@ spec:
                                   keyType:
                                     type: string
                                   maxExpirationSeconds:
-                                    type: integer
                                     format: int32
-                                    minimum: -2147483648
-                                    maximum: 2147483647
+                                    type: integer
                                   signerName:
                                     type: string
                                   userAnnotations:
-                                    type: object
                                     additionalProperties:
-                                      type: string
                                       nullable: true
-                                x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - keyType
-                                - signerName
-                              secret:
+                                      type: string
+                                    type: object
                                 type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              secret:
                                 properties:
                                   items:
-                                    type: array
                                     items:
-                                      type: object
                                       properties:
                                         key:
                                           type: string
                                         mode:
-                                          type: integer
                                           format: int32
-                                          minimum: -2147483648
-                                          maximum: 2147483647
+                                          type: integer
                                         path:
                                           type: string
+                                      type: object
                                       x-kubernetes-preserve-unknown-fields: true
-                                      required:
-                                      - key
-                                      - path
+                                    type: array
                                   name:
                                     type: string
                                   optional:
                                     type: boolean
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               serviceAccountToken:
-                                type: object
                                 properties:
                                   audience:
                                     type: string
                                   expirationSeconds:
-                                    type: integer
                                     format: int64
+                                    type: integer
                                   path:
                                     type: string
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
-                                required:
-                                - path
+                            type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          type: array
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     quobyte:
-                      type: object
                       properties:
                         group:
                           type: string
@@ -3841,12 +3023,9 @@ spec:
                           type: string
                         volume:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - registry
-                      - volume
-                    rbd:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    rbd:
                       properties:
                         fsType:
                           type: string
@@ -3855,27 +3034,24 @@ spec:
                         keyring:
                           type: string
                         monitors:
-                          type: array
                           items:
                             type: string
+                          type: array
                         pool:
                           type: string
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         user:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - image
-                      - monitors
-                    scaleIO:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    scaleIO:
                       properties:
                         fsType:
                           type: string
@@ -3886,10 +3062,10 @@ spec:
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         sslEnabled:
                           type: boolean
@@ -3901,62 +3077,51 @@ spec:
                           type: string
                         volumeName:
                           type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - gateway
-                      - secretRef
-                      - system
-                    secret:
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    secret:
                       properties:
                         defaultMode:
-                          type: integer
                           format: int32
-                          minimum: -2147483648
-                          maximum: 2147483647
+                          type: integer
                         items:
-                          type: array
                           items:
-                            type: object
                             properties:
                               key:
                                 type: string
                               mode:
-                                type: integer
                                 format: int32
-                                minimum: -2147483648
-                                maximum: 2147483647
+                                type: integer
                               path:
                                 type: string
+                            type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - key
-                            - path
+                          type: array
                         optional:
                           type: boolean
                         secretName:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     storageos:
-                      type: object
                       properties:
                         fsType:
                           type: string
                         readOnly:
                           type: boolean
                         secretRef:
-                          type: object
                           properties:
                             name:
                               type: string
+                          type: object
                           x-kubernetes-preserve-unknown-fields: true
                         volumeName:
                           type: string
                         volumeNamespace:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
                     vsphereVolume:
-                      type: object
                       properties:
                         fsType:
                           type: string
@@ -3966,309 +3131,110 @@ spec:
                           type: string
                         volumePath:
                           type: string
+                      type: object
                       x-kubernetes-preserve-unknown-fields: true
-                      required:
-                      - volumePath
-                  x-kubernetes-preserve-unknown-fields: true
-                  required:
-                  - name
-              volumeMounts:
-                type: array
-                items:
                   type: object
-                  properties:
-                    mountPath:
-                      type: string
-                    mountPropagation:
-                      type: string
-                      enum:
-                      - Bidirectional
-                      - HostToContainer
-                      - None
-                    name:
-                      type: string
-                    readOnly:
-                      type: boolean
-                    recursiveReadOnly:
-                      type: string
-                    subPath:
-                      type: string
-                    subPathExpr:
-                      type: string
                   x-kubernetes-preserve-unknown-fields: true
-                  required:
-                  - mountPath
-                  - name
-              probes:
-                type: object
-                properties:
-                  readinessProbe:
-                    type: object
-                    properties:
-                      initialDelaySeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      periodSeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      failureThreshold:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      successThreshold:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      timeoutSeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                  livenessProbe:
-                    type: object
-                    properties:
-                      initialDelaySeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      periodSeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      failureThreshold:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      successThreshold:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-                      timeoutSeconds:
-                        type: integer
-                        format: int32
-                        minimum: 0
-                        maximum: 2147483647
-              maxUnavailableReplicas:
-                type: integer
-                format: int32
-                minimum: 0
-                maximum: 2147483647
-                default: 1
-              tls:
-                type: object
-                properties:
-                  secretName:
-                    type: string
-                    pattern: ^\s*([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?\s*$
-                  keyStoreKey:
-                    type: string
-                    pattern: ^([-_a-zA-Z0-9]|\.[-_a-zA-Z0-9])[-._a-zA-Z0-9]{0,251}$
-                  trustStoreKey:
-                    type: string
-                    pattern: ^([-_a-zA-Z0-9]|\.[-_a-zA-Z0-9])[-._a-zA-Z0-9]{0,251}$
-                  passwordKey:
-                    type: string
-                    pattern: ^([-_a-zA-Z0-9]|\.[-_a-zA-Z0-9])[-._a-zA-Z0-9]{0,251}$
-                  quorum:
-                    type: string
-                    enum:
-                    - plain
-                    - accept
-                    - prefer
-                    - require
-                required:
-                - secretName
-              externalAccess:
-                type: string
-                enum:
-                - NodePort
-                - LoadBalancer
-              networkPolicyPeers:
                 type: array
-                items:
-                  type: object
-                  properties:
-                    podSelector:
-                      type: object
-                      properties:
-                        matchExpressions:
-                          type: array
-                          items:
-                            type: object
-                            properties:
-                              key:
-                                type: string
-                              operator:
-                                type: string
-                                enum:
-                                - DoesNotExist
-                                - Exists
-                                - In
-                                - NotIn
-                              values:
-                                type: array
-                                items:
-                                  type: string
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - key
-                            - operator
-                        matchLabels:
-                          type: object
-                          additionalProperties:
-                            type: string
-                            nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    namespaceSelector:
-                      type: object
-                      properties:
-                        matchExpressions:
-                          type: array
-                          items:
-                            type: object
-                            properties:
-                              key:
-                                type: string
-                              operator:
-                                type: string
-                                enum:
-                                - DoesNotExist
-                                - Exists
-                                - In
-                                - NotIn
-                              values:
-                                type: array
-                                items:
-                                  type: string
-                            x-kubernetes-preserve-unknown-fields: true
-                            required:
-                            - key
-                            - operator
-                        matchLabels:
-                          type: object
-                          additionalProperties:
-                            type: string
-                            nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                    ipBlock:
-                      type: object
-                      properties:
-                        cidr:
-                          type: string
-                        except:
-                          type: array
-                          items:
-                            type: string
-                      required:
-                      - cidr
-              podTemplate:
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-validations:
-            - rule: "!has(self.tls) || !has(self.config) || !has(self.config.additionalConfig) || ['client.portUnification', 'portUnification', 'serverCnxnFactory', 'ssl.clientAuth', 'ssl.keyStore.location', 'ssl.keyStore.password', 'ssl.quorum.hostnameVerification', 'ssl.quorum.keyStore.location', 'ssl.quorum.keyStore.password', 'ssl.quorum.trustStore.location', 'ssl.quorum.trustStore.password', 'ssl.trustStore.location', 'ssl.trustStore.password', 'sslQuorum', 'sslQuorumReloadCertFiles'].all(k, !(k in self.config.additionalConfig))"
-              message: "the TLS settings are generated from spec.tls: remove them from additionalConfig"
-            - rule: "(has(self.replicas) ? self.replicas : 3) < 2 || !has(self.persistence) || !has(self.persistence.spec) || !has(self.persistence.spec.volumeName)"
-              message: "only one pod can bind to a named volume: remove volumeName from spec"
-            - rule: "(has(self.replicas) ? self.replicas : 3) < 2 || !has(self.persistence) || !has(self.persistence.dataLogVolumeClaimTemplate) || !has(self.persistence.dataLogVolumeClaimTemplate.volumeName)"
-              message: "only one pod can bind to a named volume: remove volumeName from dataLogVolumeClaimTemplate"
-          status:
             type: object
+          status:
             properties:
-              observedGeneration:
-                type: integer
-                format: int64
-              pravegagen:
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
               conditions:
-                type: array
                 items:
-                  type: object
                   properties:
-                    type:
-                      type: string
-                    status:
-                      type: string
-                    reason:
-                      type: string
-                    message:
+                    lastTransitionTime:
                       type: string
                     lastUpdateTime:
                       type: string
-                    lastTransitionTime:
+                    message:
                       type: string
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                    type:
+                      type: string
+                  type: object
                 maxItems: 32
+                type: array
               currentVersion:
-                type: string
-              targetVersion:
-                type: string
-              replicas:
-                type: integer
-                format: int32
-              readyReplicas:
-                type: integer
-                format: int32
-              members:
-                type: object
-                properties:
-                  ready:
-                    type: array
-                    items:
-                      type: string
-                  unready:
-                    type: array
-                    items:
-                      type: string
-              internalClientEndpoint:
+                maxLength: 256
                 type: string
               externalClientEndpoint:
                 type: string
+              internalClientEndpoint:
+                type: string
+              members:
+                properties:
+                  ready:
+                    items:
+                      type: string
+                    type: array
+                  unready:
+                    items:
+                      type: string
+                    type: array
+                type: object
               metaRootCreated:
                 type: boolean
+              observedGeneration:
+                format: int64
+                type: integer
+              pravegagen:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              readyReplicas:
+                format: int32
+                type: integer
+              replicas:
+                format: int32
+                type: integer
+              targetVersion:
+                type: string
+            type: object
+        type: object
         x-kubernetes-validations:
-        - rule: "!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.image) || !has(oldSelf.spec.image) || !has(self.spec.image.tag) || !has(oldSelf.spec.image.tag) || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.image.tag == oldSelf.status.currentVersion || !self.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || !oldSelf.spec.image.tag.matches('^v?[0-9]+\\\\.[0-9]+\\\\.[0-9]+') || [self.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(new, [oldSelf.spec.image.tag.find('[0-9]+\\\\.[0-9]+\\\\.[0-9]+').split('.').map(n, int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1] || new[1] == old[1] && new[2] >= old[2]))) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
-          message: downgrades are not supported, because an older version might not read data written by a newer one
-          fieldPath: .spec.image.tag
-        - rule: "[[self, oldSelf].map(s, has(s.spec) && has(s.spec.replicas) ? s.spec.replicas : 3)].all(n, n[0] >= n[1] || (n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1]) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
-          message: to preserve the quorum, each scale-down must keep at least 3 ZooKeeper servers and more than half of the current number
-          fieldPath: .spec.replicas
-        - rule: "[[self, oldSelf].map(s, !has(s.spec) || !has(s.spec.tls) ? 0 : !has(s.spec.tls.quorum) ? 3 : s.spec.tls.quorum == 'plain' ? 0 : s.spec.tls.quorum == 'accept' ? 1 : s.spec.tls.quorum == 'prefer' ? 2 : 3)].all(n, n[0] - n[1] <= 1 && n[1] - n[0] <= 1) || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
-          message: tls.quorum must change one step at a time (plain, accept, prefer, require); otherwise the ZooKeeper servers cannot communicate during the rolling restart
-          fieldPath: .spec.tls.quorum
+        - fieldPath: .spec.image.tag
+          message: downgrades are not supported, because an older version might not
+            read data written by a newer one
+          rule: '!has(self.spec) || !has(oldSelf.spec) || !has(self.spec.image) ||
+            !has(oldSelf.spec.image) || !has(self.spec.image.tag) || !has(oldSelf.spec.image.tag)
+            || has(oldSelf.status) && has(oldSelf.status.currentVersion) && self.spec.image.tag
+            == oldSelf.status.currentVersion || !self.spec.image.tag.matches(''^v?[0-9]+\\.[0-9]+\\.[0-9]+'')
+            || !oldSelf.spec.image.tag.matches(''^v?[0-9]+\\.[0-9]+\\.[0-9]+'') ||
+            [self.spec.image.tag.find(''[0-9]+\\.[0-9]+\\.[0-9]+'').split(''.'').map(n,
+            int(n))].all(new, [oldSelf.spec.image.tag.find(''[0-9]+\\.[0-9]+\\.[0-9]+'').split(''.'').map(n,
+            int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1]
+            || new[1] == old[1] && new[2] >= old[2]))) || has(oldSelf.status) && has(oldSelf.status.observedGeneration)
+            && (!has(oldSelf.status.currentVersion) || !oldSelf.status.currentVersion.matches(''^v?[0-9]+\\.[0-9]+\\.[0-9]+'')
+            || [self.spec.image.tag.find(''[0-9]+\\.[0-9]+\\.[0-9]+'').split(''.'').map(n,
+            int(n))].all(new, [oldSelf.status.currentVersion.find(''[0-9]+\\.[0-9]+\\.[0-9]+'').split(''.'').map(n,
+            int(n))].all(old, new[0] > old[0] || new[0] == old[0] && (new[1] > old[1]
+            || new[1] == old[1] && new[2] >= old[2])))) || has(oldSelf.status) &&
+            has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,
+            c.type == ''Stalled'' && c.status == ''True'')'
+        - fieldPath: .spec.replicas
+          message: to preserve the quorum, each scale-down must keep at least 3 ZooKeeper
+            servers and more than half of the current number
+          rule: '[[self, oldSelf].map(s, has(s.spec) && has(s.spec.replicas) ? s.spec.replicas
+            : 3)].all(n, n[0] >= n[1] || (n[0] >= 3 || n[1] < 3) && 2 * n[0] > n[1])
+            || has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,
+            c.type == ''Stalled'' && c.status == ''True'')'
+        - fieldPath: .spec.tls.quorum
+          message: tls.quorum must change one step at a time (plain, accept, prefer,
+            require); otherwise the ZooKeeper servers cannot communicate during the
+            rolling restart
+          rule: '[[self, oldSelf].map(s, !has(s.spec) || !has(s.spec.tls) ? 0 : !has(s.spec.tls.quorum)
+            ? 3 : s.spec.tls.quorum == ''plain'' ? 0 : s.spec.tls.quorum == ''accept''
+            ? 1 : s.spec.tls.quorum == ''prefer'' ? 2 : 3)].all(n, n[0] - n[1] <=
+            1 && n[1] - n[0] <= 1) || has(oldSelf.status) && has(oldSelf.status.conditions)
+            && oldSelf.status.conditions.exists(c, c.type == ''Stalled'' && c.status
+            == ''True'')'
+    served: true
+    storage: true
     subresources:
-      status: {}
       scale:
+        labelSelectorPath: .status.pravegagen.selector
         specReplicasPath: .spec.replicas
         statusReplicasPath: .status.replicas
-    additionalPrinterColumns:
-    - name: Replicas
-      type: integer
-      jsonPath: .spec.replicas
-    - name: Ready Replicas
-      type: integer
-      jsonPath: .status.readyReplicas
-    - name: Version
-      type: string
-      jsonPath: .status.currentVersion
-    - name: Desired Version
-      type: string
-      jsonPath: .spec.image.tag
-    - name: Internal Endpoint
-      type: string
-      jsonPath: .status.internalClientEndpoint
-    - name: External Endpoint
-      type: string
-      jsonPath: .status.externalClientEndpoint
-    - name: Age
-      type: date
-      jsonPath: .metadata.creationTimestamp
+      status: {}
