@@ -73,9 +73,13 @@ func TestStuckUpgrade(t *testing.T) {
 		m.apply(strings.Replace(stack, "{name: pv}", "{name: pv}\nspec: {version: 0.12.0, pravega: {segmentStoreReplicas: 1, rollbacktimeout: 1}}", 1))
 		m.allReady()
 		m.patch(pvKind, "pv", `{spec: {version: 0.13.0, pravega: {segmentStorePodAnnotations: {plane/ready: "false"}}}}`)
-		m.await(pvKind, "pv", "Stalled") // The default timeout is longer than this wait.
 		m.await(pvKind, "pv", "Upgrading")
-		m.await(pvKind, "pv", "Error")
+		if began := time.Now(); !m.isMortal { // A killed operator measures the timeout again.
+			m.awaitText(pvKind, "pv", "Error", "Timeout")
+			if time.Since(began) > 5*time.Minute {
+				m.Error("rollbacktimeout has no effect")
+			}
+		}
 		m.deleteAndAwaitRepair("Service", controllers)
 		m.patch("StatefulSet", bookies, "{spec: {replicas: 2}}")
 		m.awaitReplicas(bookies, 4)
@@ -151,6 +155,9 @@ func TestFirstInstallationIsCorrected(t *testing.T) {
 
 func TestFailedPass(t *testing.T) {
 	scenario(t, "steady", func(m *managed) {
+		if m.isMortal {
+			m.Skip("a kill discards the memory limit that this test sets")
+		}
 		m.apply(resource(zkKind, "zk", "replicas: 1"))
 		m.allReady()
 		m.pass.Lock()
