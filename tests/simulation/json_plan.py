@@ -3,7 +3,7 @@
 from bystanders import WORKLOADS
 from cluster import ApiError
 from cluster.library import perform_write
-from cluster.objects import at, has_condition, is_deleting, is_finished, merged
+from cluster.objects import at, has_condition, is_deleting, is_finished, merged, selects
 
 
 def perform_stage(world, stage, known):
@@ -27,6 +27,12 @@ def perform_action(world, action, known):
             body = merged(manifest, {"metadata": {"uid": at(world.cluster.get(*key), "metadata", "uid")}})
             known[key] = world.write({"verb": "apply", "object": {"kind": key[0], "name": key[1]}, "body": body, "fieldManager": "kubectl"})
         return
+    if "labels" in action:
+        for kind, name in list(known):
+            has_labels = selects({"matchLabels": action["labels"]}, known[kind, name]["metadata"].get("labels"))
+            if kind == action["object"]["kind"] and has_labels and name.rstrip("0123456789") in action["namePrefixes"]:
+                perform_action(world, {"operation": action["operation"], "object": {"kind": kind, "name": name}}, known)
+        return
     key = action["object"]["kind"], action["object"]["name"]
     if key not in known or not is_unchanged(key):
         return
@@ -35,7 +41,7 @@ def perform_action(world, action, known):
         world.write({"verb": "patch", "object": target, "body": action["patch"]})
     elif action["operation"] == "delete":
         perform_write(world, {"verb": "delete", "object": target, "propagationPolicy": "Foreground" if key[0] in WORKLOADS else "Background"})
-        while key[0] in WORKLOADS and is_unchanged(key):
+        while key[0] in (*WORKLOADS, "Pod") and is_unchanged(key):
             world.pause()
     elif action["operation"] == "wait" and key[0] == "Job":
         while not is_finished(world.cluster.get(*key)):
