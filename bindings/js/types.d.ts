@@ -376,11 +376,20 @@ export interface Blocker {
 export interface Stages {
   /** Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty. */
   blockers: Blocker[];
+  /** Merge patches that bring the records on the PVCs up to date with the running cluster (docs/change-checks.md). Only a live plan has them. They do not count as changes. */
+  records?: RecordPatch[];
   /** Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list. */
   findings?: ChangeFinding[];
   /** The stages, in execution order. Start a stage only after the last gate of the previous stage has passed. */
   stages: Stage[];
   notes: string[];
+}
+
+export interface RecordPatch {
+  what: string;
+  operation: "patch";
+  object: Record<string, unknown>;
+  patch: Record<string, unknown>;
 }
 
 export interface ChangeFinding {
@@ -430,6 +439,8 @@ export interface Action {
   force?: boolean;
   patch?: Record<string, unknown>;
   labels?: Record<string, string>;
+  /** Delete only those objects with the labels whose name is one of these prefixes followed by an ordinal of at most three digits. */
+  namePrefixes?: string[];
   container?: string;
   script?: string;
   /** The condition that a wait operation waits for. */
@@ -462,6 +473,10 @@ export interface Preconditions {
   drainedPod?: DrainedPod;
   /** Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up. */
   absentClaim?: string;
+  /** Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop. */
+  owned?: boolean;
+  /** Stop if the PVC of the action has spec.volumeName, because it can then contain data. */
+  unbound?: boolean;
   /** Stop if the pod with this name is ready. */
   unreadyPod?: string;
   /** Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it. */

@@ -373,14 +373,14 @@ merged_manifest() { kube patch --local -f - --type=merge -p "$1" -o json <<<"$ma
 # JSON patch that removes their entries, and $foreign if another program has set fields.
 read_managers() {
   local i=-1 name operation subresource api owned path
-  local names='^(pravegagen|autoscaler|kubectl(-create|-replace|-client-side-apply|-last-applied)?|before-first-apply|helm|(helm|kustomize|argocd)-controller|(pravega|bookkeeper|zookeeper)-operator)$'
+  local installers='^(pravegagen|autoscaler|kubectl(-create|-replace|-client-side-apply|-last-applied)?|before-first-apply|helm|(helm|kustomize|argocd)-controller|(pravega|bookkeeper|zookeeper)-operator)$'
   local keys='"f:(selector|app.kubernetes.io/part-of|pravegagen.io/checksum|ZK_URL|env.sh)"'
   installed=() removals='' foreign=''
   read_fields '{range .metadata.managedFields[*]}{.manager}|{.operation}|{.subresource}|{.apiVersion}|{.fieldsV1}{"\n"}{end}' "$1" --show-managed-fields
   while IFS='|' read -r name operation subresource api owned; do
     i=$((i + 1))
     [[ $operation && $subresource != status && $name/$operation/$subresource != "$2" ]] || continue
-    if [[ $subresource || $name =~ $names || $owned =~ $keys ]]; then
+    if [[ $subresource || $name =~ $installers || $owned =~ $keys ]]; then
       installed+=("${owned:-null}") api_version=$api path='"path":"/metadata/managedFields/'$i
       removals='{"op":"test",'$path'/manager","value":"'${name//[\"\\]/}'"},{"op":"remove",'$path'"}'${removals:+,}$removals
     else

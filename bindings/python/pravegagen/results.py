@@ -324,9 +324,17 @@ class Stages(Record):
     """The output of pravegagen plan and pravegagen teardown with -o json."""
 
     blockers: list[Blocker]  #: Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty.
+    records: Optional[list[RecordPatch]]  #: Merge patches that bring the records on the PVCs up to date with the running cluster (docs/change-checks.md). Only a live plan has them. They do not count as changes.
     findings: Optional[list[ChangeFinding]]  #: Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list.
     stages: list[Stage]  #: The stages, in execution order. Start a stage only after the last gate of the previous stage has passed.
     notes: list[str]
+
+
+class RecordPatch(Record):
+    what: str
+    operation: Literal["patch"]
+    object: dict[str, Any]
+    patch: dict[str, Any]
 
 
 class ChangeFinding(Record):
@@ -360,6 +368,7 @@ class Action(Record):
     force: Optional[bool]  #: For delete. If true, delete the pod with a grace period of 0.
     patch: Optional[dict[str, Any]]
     labels: Optional[dict[str, str]]
+    namePrefixes: Optional[list[str]]  #: Delete only those objects with the labels whose name is one of these prefixes followed by an ordinal of at most three digits.
     container: Optional[str]
     script: Optional[str]
     until: Optional[Literal["deleted", "Complete", "Ready", "replicas", "updatedReplicas", "readyReplicas", "rolledOut", "noneMissing"]]  #: The condition that a wait operation waits for.
@@ -380,6 +389,8 @@ class Preconditions(Record):
     removedPod: Optional[RemovedPod]  #: Stop if spec.replicas of the StatefulSet includes this ordinal. Before a write to a PVC, also wait until that pod does not exist.
     drainedPod: Optional[DrainedPod]  #: Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again.
     absentClaim: Optional[str]  #: Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up.
+    owned: Optional[bool]  #: Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop.
+    unbound: Optional[bool]  #: Stop if the PVC of the action has spec.volumeName, because it can then contain data.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
     dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
     unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.

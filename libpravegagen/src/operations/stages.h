@@ -38,8 +38,9 @@ struct Stage {
 // The state of an object that a script verifies before its first stage, because a script can run long after it was generated.
 struct Expected {
   ObjectRef object;
-  std::vector<std::string> states;  // Shell patterns for "UID REPLICAS". The empty pattern matches an absent object.
-  bool only_at_first = false;       // A resumed script skips the check.
+  // Shell patterns for "UID REPLICAS". The empty pattern matches an absent object. Without patterns, the object must merely not be foreign.
+  std::vector<std::string> states;
+  bool only_at_first = false;  // A resumed script skips the check.
 };
 
 // A change that prevents a plan.

@@ -86,6 +86,7 @@ class TeardownPlanner {
     }
     for (const ComparedObject& object : input_.objects) {
       if (!is_one(object) || !is_workload(object)) continue;
+      if (has_our_marks(object.tree)) out_.expected.push_back({reference_of(object), {}});
       const bool is_guarded = object.node->component == Component::bookie || object.node->component == Component::zookeeper;
       if (is_guarded) stage.actions.push_back(guard::permit_deletion(object));
       stage.actions.push_back(steps::remove_with_pods(object));

@@ -274,6 +274,10 @@ std::string deleted_claims(const Action& action) {
 }
 
 std::string Printer::command(const Expected& expected) {
+  if (expected.states.empty()) {
+    if (called_.find("require_ours") == std::string::npos) called_ += "require_ours ";
+    return concat({"ns=", scripts::quoted(expected.object.namespace_), " require_ours", quoted_words({name_of(expected.object)})});
+  }
   if (called_.find("expect_state") == std::string::npos) called_ += "expect_state ";
   std::string out = concat({expected.only_at_first ? "[ -n \"${from-}\" ] || " : "", "ns=", scripts::quoted(expected.object.namespace_),
                             " expect_state", quoted_words({name_of(expected.object), expected.object.title()})});

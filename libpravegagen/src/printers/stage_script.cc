@@ -93,7 +93,7 @@ std::string stages_script(const Stages& stages, std::string_view purpose) {
   if (!claims.empty())
     shown_notes += "say 'This plan deletes these PVCs if they belong to the cluster:'\n{\n" + claims + "} | sort -u >&2\n";
   std::string titles;
-  std::string functions = "look() {\n:\n" + shown_notes + printer.expectations() + "}\n";
+  std::string functions = "look() {\n:\n" + printer.expectations() + shown_notes + "}\n";
   std::string last_loss = "0";
   for (std::size_t i = 0; i < stages.stages.size(); ++i) {
     const Stage& stage = stages.stages[i];
