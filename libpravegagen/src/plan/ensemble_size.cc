@@ -116,8 +116,10 @@ void add_postponed_resize(const ComparedObject& ensemble, RolloutState& state) {
 
 void store_size_on_retained_claims(const ComparedObject& ensemble, const RolloutState& state, Stage& stage) {
   const std::int64_t members = state.live.pods_with_claims(ensemble, 0);
-  // In operator mode, kStoredSize reveals an interrupted resize to the next plan.
-  if (members == 0 || (members == desired_replicas(ensemble.tree) && size_job_of(ensemble, state) == nullptr)) return;
+  // In operator mode, only a plan changes the stored size, and it annotates the PVC first.
+  const ComparedObject* claim = state.live.find(first_claim(ensemble));
+  const bool was_resized = claim != nullptr && !annotation_text(claim->tree, kStoredSize).empty();
+  if (members == 0 || (members == desired_replicas(ensemble.tree) && !was_resized && size_job_of(ensemble, state) == nullptr)) return;
   const Action wait = stage.gates.back();
   store_size(ensemble, state, stage.gates);
   stage.gates.push_back(wait);

@@ -55,6 +55,8 @@ class Recorder {
       return;
     } else if (change::has_never_started(*workload, live_.objects())) {
       if (record.text_at("upgradingTo") == config.version) record.erase("upgradingTo");
+    } else if (is_ready && !live_.is_rolling_out(*workload) && record.text_at("version") == config.version) {
+      record.erase("upgradingTo");  // The upgrade was rolled back.
     } else {
       note_upgrade(config.version, record);
     }
