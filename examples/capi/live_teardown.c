@@ -22,9 +22,11 @@ int main(void) {
   const pvg_input live = {"live.yaml", objects, sizeof objects - 1};
   pvg_options options = PVG_OPTIONS_INIT;
   pvg_result *result = NULL;
+  size_t blockers = 0;
   options.format = PVG_FORMAT_JSON;
   if (pvg_live_teardown(&live, 1, &input, 1, 0, &options, &result) != PVG_OK) return 1;
-  printf("Blockers: %zu\n", pvg_result_finding_count(result));
+  if (pvg_result_finding_count(result, &blockers) != PVG_OK) return 1;
+  printf("Blockers: %zu\n", blockers);
   pvg_result_free(result);
   return 0;
 }
