@@ -105,7 +105,7 @@ tier_test(extended bookie-shells NEEDS servers micromamba LOCKS maven servers-3 
 tier_test(extended operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
 tier_test(extended random-stacks NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${control_plane} --random 150)
 tier_test(extended interference NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only interference)
-tier_test(extended ownership NEEDS ${plane_needs} node LOCKS servers-1 COMMAND ${control_plane} --only ownership)
+tier_test(extended shared-namespace NEEDS ${plane_needs} node LOCKS servers-1 COMMAND ${control_plane} --only ownership)
 tier_test(extended existing-volumes NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --only volumes)
 tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)

@@ -46,10 +46,11 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
 const Value& own_labels(const Value& object) { return at(object, {"metadata", "labels"}); }
 const Value& match_labels(const Value& object) { return at(object, {"spec", "selector", "matchLabels"}); }
 
-// In operator mode, a PodDisruptionBudget has only its selector.
+// In operator mode, a PodDisruptionBudget has only its selector. The pod labels of an abridged StatefulSet stand for its selector.
 std::string_view label_or_selector(const Value& object, std::string_view key) {
   const std::string_view label = own_labels(object).text_at(key);
-  return label.empty() ? match_labels(object).text_at(key) : label;
+  const bool is_set = object.text_at("kind") == "StatefulSet" && match_labels(object).empty();
+  return label.empty() ? (is_set ? own_labels(at(object, {"spec", "template"})) : match_labels(object)).text_at(key) : label;
 }
 
 bool names_application(const Value& labels) {
