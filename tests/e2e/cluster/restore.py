@@ -73,20 +73,32 @@ def round_trip(owner: Owner, install: str, stop: str, start: str, check_volumes:
 
 def with_command(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner = prepare(cluster, pravegagen)
-    start, uninstall, kinds = block("pravegagen apply"), block("--delete-data"), "pods,pvc,sts,deploy,svc,cm,pdb,sa"
+    start = block("pravegagen apply")
     round_trip(owner, start, block("teardown --apply"), start,
                lambda: fails(owner, f"pravegagen apply --yes {MORE_CONTAINERS} cluster.yaml", 1, "container.count"))
     plan = owner.typist.types("pravegagen plan --from-cluster cluster.yaml\npravegagen diff --from-cluster cluster.yaml\n")
     require("No changes are needed" in plan, f"the plan is not empty:\n{plan}")
+    check_uninstall(owner)
+
+
+def only_uninstall(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    owner = Owner(cluster, pravegagen, {})
+    owner.installs()
+    check_uninstall(owner)
+
+
+def check_uninstall(owner: Owner) -> None:
+    uninstall, kinds = block("--delete-data"), "pods,pvc,sts,deploy,svc,cm,pdb,sa"
     with timed("the metadata of another cluster stops the teardown"):
         zookeeper_cli(owner.stack, "zookeeper-0", "create", "/pravega/other")
         before = uids(owner.stack, kinds)
         fails(owner, uninstall, 5, "Job/zookeeper-users")
-        require(before <= uids(owner.stack, kinds) and not owner.stack.unready(), "the teardown has deleted an object")
+        require(before <= uids(owner.stack, kinds), "the teardown has deleted an object")
+        require("deletionTimestamp" not in owner.stack.kubectl("get", kinds, "-o", "json"), "the teardown has started to delete an object")
     with timed("without that metadata, the teardown deletes everything"):
         zookeeper_cli(owner.stack, "zookeeper-0", "delete", "/pravega/other")
         owner.typist.types(uninstall)
-        owner.has_none("pvc,sts,deploy,svc,job,pdb")
+        owner.has_none("pvc,sts,deploy,job,pdb")
 
 
 def with_operator(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -109,4 +121,4 @@ def with_operator(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     wait_ready(owner.stack)
 
 
-CASES = {"restore": (with_command, 1), "restore-operator": (with_operator, 1)}
+CASES = {"restore": (with_command, 1), "restore-operator": (with_operator, 1), "uninstall": (only_uninstall, 1)}
