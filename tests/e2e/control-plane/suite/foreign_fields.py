@@ -13,7 +13,7 @@ API_SERVER_FLAGS = "--feature-gates=MutatingAdmissionPolicy=true --runtime-confi
 
 def admission(s: SmallCluster) -> None:
     """rewritten images and resources are no difference, but a new version is one"""
-    s.use(s.deployment())
+    s.use(s.deployment({(BK, "spec/replicas"): 2}))  # With one node, scaling up from one bookie would change the anti-affinity.
     s.run(f"kubectl apply --server-side -f {shlex.quote(str(PLANS / 'mirror.yaml'))}; kubectl label namespace {s.namespace} mirror=true")
     probe = next(one for one in s.rendered() if one["kind"] == "StatefulSet")
     probe["metadata"]["namespace"] = s.namespace
@@ -21,9 +21,9 @@ def admission(s: SmallCluster) -> None:
     s.run()
     s.expect_no_changes()
     pods = s.uids("Pod") - s.uids("Pod", "zk-size-*")
-    s.edit({(BK, "spec/replicas"): 2, (PV, "spec/pravega/controllerReplicas"): 2})
+    s.edit({(BK, "spec/replicas"): 3, (PV, "spec/pravega/controllerReplicas"): 2})
     s.run("pravegagen apply input.yaml" if s.executor == "apply" else "")  # A rolling update would require --yes.
-    s.await_ready("bk-bookie", 2)
+    s.await_ready("bk-bookie", 3)
     s.expect_kept("Pod", pods)
     s.edit({(PV, "spec/version"): "0.13.1"})
     s.run()
