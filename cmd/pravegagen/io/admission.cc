@@ -28,6 +28,12 @@ Value update_for(const ComparedObject& live, const pvg::ObjectIndex& rendered) {
   const ComparedObject* same = rendered.find(live);
   if (same == nullptr) same = rendered.find({live.api_version, live.kind, {}, live.name, nullptr, {}});
   if (same == nullptr || is_data(live) || live.kind == "Job" || live.namespace_.empty() || !has_our_marks(live.tree)) return {};
+  // The command does not update the objects of an operator.
+  for (const Value& owner : items(at(live.tree, {"metadata", "ownerReferences"}))) {
+    if (owner.text_at("apiVersion").find(".pravega.io/") != std::string_view::npos &&
+        at(same->tree, {"metadata", "ownerReferences"}).empty())
+      return {};
+  }
   ComparedObject current = live;
   ComparedObject wanted = live;
   wanted.tree = same->tree;

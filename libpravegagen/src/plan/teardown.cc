@@ -13,6 +13,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/conflicts.h"
+#include "plan/live_state.h"
 #include "plan/teardown_checks.h"
 #include "plan/teardown_jobs.h"
 #include "plan/volume_record.h"
@@ -32,7 +33,7 @@ std::string size_of(const ComparedObject& object, std::string_view path) {
 class TeardownPlanner {
  public:
   TeardownPlanner(const TeardownInput& input, const Ownership& ownership, Stages checked)
-      : input_(input), ownership_(ownership), index_(input.live == nullptr ? input.objects : *input.live), out_(std::move(checked)) {}
+      : input_(input), ownership_(ownership), live_(input.live == nullptr ? input.objects : *input.live), out_(std::move(checked)) {}
 
   Stages plan() {
     for (const ClusterMetadata& metadata : input_.metadata) add_name(metadata.cluster);
@@ -69,7 +70,7 @@ class TeardownPlanner {
 
   // An interrupted plan can have deleted the StatefulSet without its pods.
   [[nodiscard]] bool may_have_orphans(const ComparedObject& set) const {
-    const ComparedObject* live = input_.live == nullptr ? nullptr : index_.find(set);
+    const ComparedObject* live = input_.live == nullptr ? nullptr : live_.find(set);
     return live == nullptr || is_being_deleted(live->tree) || integer_at(live->tree, {"status", "replicas"}) < desired_replicas(live->tree);
   }
 
@@ -108,19 +109,18 @@ class TeardownPlanner {
     for (std::size_t i = 0; i < jobs.size(); ++i) {
       const ComparedObject& ensemble = *ensembles[i];
       const ComparedObject& job = jobs[i];
-      const ComparedObject* live = index_.find(ensemble);
+      const ComparedObject* live = live_.find(ensemble);
       const bool is_down = input_.live != nullptr && (live == nullptr || integer_at(live->tree, {"status", "readyReplicas"}) == 0);
       if (is_down) out_.notes.push_back(title_of(ensemble) + " is not running, so its users in other namespaces cannot be found.");
-      if (is_down || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) {
-        failed_checks_.push_back(steps::remove(job));
-        continue;
-      }
+      check_removals_.push_back(steps::remove(job));
+      const ComparedObject* previous = live_.is_under_way(job) ? live_.find(job) : nullptr;
+      const bool has_passed = previous != nullptr && is_condition_true(previous->tree, "Complete") && has_our_marks(previous->tree);
+      if (is_down || has_passed || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) continue;
       Stage& stage = out_.stages.emplace_back();
       stage.title = "Check that no other cluster uses ZooKeeper \"" + ensemble.name + "\"";
       stage.component = component_text(Component::zookeeper);
       stage.actions.push_back(steps::skip_if_gone(ensemble, "its users then cannot be found"));
       steps::run_job(job, "lists the clusters under /pravega", std::chrono::minutes(30), stage.actions);
-      stage.actions.push_back(steps::remove(job));
     }
   }
 
@@ -153,7 +153,7 @@ class TeardownPlanner {
   void remove_others() {
     Stage stage;
     stage.title = "Delete the remaining objects that store no data";
-    stage.actions = std::move(failed_checks_);
+    stage.actions = std::move(check_removals_);
     for (auto object = input_.objects.rbegin(); object != input_.objects.rend(); ++object) {
       if (is_workload(*object) || is_data(*object) || goes_with_workload(*object)) continue;
       stage.actions.push_back(steps::remove(*object));
@@ -264,9 +264,9 @@ class TeardownPlanner {
 
   const TeardownInput& input_;
   const Ownership& ownership_;
-  ObjectIndex index_;  // The live objects, if there are any.
+  LiveState live_;  // The live objects, if there are any.
   Stages out_;
-  std::vector<Action> failed_checks_;  // They delete the Jobs that can have stopped a previous teardown.
+  std::vector<Action> check_removals_;  // The Jobs remain until the servers have stopped, so that an interrupted teardown continues.
 };
 
 // The records describe the running servers, so they are written first. A remaining ensemble forgets a cluster once its data is deleted.

@@ -101,6 +101,7 @@ std::vector<ComparedObject> other_clusters_jobs(const std::vector<const Compared
         with_pravega.contains(object_key(*ensemble)) ? names::kMetadataRemovalJob : names::kZookeeperCheckJob;
     out.push_back(
         zookeeper_client_job(*ensemble, {ensemble->name, "-users", component, server.image, std::move(script), 1}, input.platform));
+    out.back().tree.find("spec")->set("ttlSecondsAfterFinished", std::int32_t{600});  // An older result is not trusted.
   }
   return out;
 }
