@@ -48,15 +48,17 @@ def live_state_cannot_tell(base, before, after):
     def addresses(documents):
         return [documents[kind]["spec"].get(field) for kind in (BK, PV) for field in ("zookeeperUri", "bookkeeperUri", "envVars")]
 
-    def storage_class(documents):
+    def claim_field(documents, field):
         storage = documents[PV]["spec"]["pravega"].get("longtermStorage", {})
-        return storage.get("filesystem", {}).get("persistentVolumeClaimTemplate", {}).get("storageClassName")
+        return storage.get("filesystem", {}).get("persistentVolumeClaimTemplate", {}).get(field)
 
     renamed = [old != new for old, new in zip(identities(before), identities(after), strict=True)]
     is_connected = addresses(before) == addresses(base) and (identities(before) == identities(base) or not any(addresses(base)))
     if any(renamed) and (not is_connected or all(renamed[1:])):
         return "a renamed resource that no remaining one uses"
-    return "a removed storageClassName" if storage_class(before) and not storage_class(after) else None
+    if claim_field(before, "resources") != claim_field(after, "resources"):
+        return "a long-term storage PVC that is larger than the input"
+    return "a removed storageClassName" if claim_field(before, "storageClassName") and not claim_field(after, "storageClassName") else None
 
 
 class Judge:
@@ -71,12 +73,14 @@ class Judge:
         result = self.run("render", "-o", "list", "-", text=text_of(documents))
         return result.stdout if result.returncode == 0 else None
 
-    def plan(self, option, old, after):
-        result = self.run("plan", "-o", "json", option, old, "-", text=text_of(after))
+    def plan(self, option, old, after, *flags):
+        result = self.run("plan", "-o", "json", *flags, option, old, "-", text=text_of(after))
         if result.returncode not in (0, 1):
             return result.returncode, [(f"plan {option} failed", "", "", result.stderr)], []
         plan = json.loads(result.stdout)
-        findings = sorted((one["code"], one["verdict"], one["object"], one["message"]) for one in plan["findings"])
+        # Only a live state has PVCs, and those of this test have no record.
+        findings = sorted((one["code"], one["verdict"], one["object"], one["message"]) for one in plan["findings"]
+                          if (one["code"], one["verdict"]) != ("PVG1918", "notCompared"))
         return result.returncode, findings, sorted((one["code"], one["message"]) for one in plan["blockers"])
 
     def compare(self, before, rendered, after, limit):
@@ -86,7 +90,10 @@ class Judge:
             old.write_text(text_of(before))
             live.write_text(json.dumps(as_live(json.loads(rendered)["items"])))
             validated = self.run("validate", "-o", "json", "--old", old, "-", text=text_of(after))
-            from_old, from_live = self.plan("--old", old, after), self.plan("--live", live, after)
+            # A live state does not show whether bookies were renamed or belong to another input.
+            name = before[BK]["metadata"]["name"]
+            rename = [] if name == after[BK]["metadata"]["name"] else [f"--accept=PVG1906=BookkeeperCluster/{name}"]
+            from_old, from_live = self.plan("--old", old, after), self.plan("--live", live, after, *rename)
         code, findings, blockers = from_old
         problems = [] if from_old == from_live else [f"plan --old: {from_old}", f"plan --live: {from_live}"]
         if problems and limit and set(from_live[1]) <= set(findings):
