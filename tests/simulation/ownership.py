@@ -145,6 +145,13 @@ class Scenarios:
             self.finish()
             self.assertEqual(self.changes(), [])
 
+    def test_recreation_beside_a_second_pool_is_no_rename(self):
+        self.start(HARDENED)
+        bystanders.add_pool(self.world)
+        self.cluster.delete("StatefulSet", "bk-bookie", "Orphan")
+        self.cluster.settle()
+        self.finish()
+
     def test_fields_of_other_managers_are_kept(self):
         metadata = {"metadata": {"annotations": {"example.com/hostname": "zk.example.com"}, "labels": {"example.com/team": "streams"}}}
         variable, sidecar = {"name": "RELOADER_HASH", "value": "1"}, {"name": "agent", "image": "example.com/agent:1"}

@@ -93,6 +93,8 @@ void explain_pool(const BookiePool& pool, FindingReports& reports, Plan& plan) {
   const std::string fact = concat(
       {"BookkeeperCluster \"", pool.cluster.name, "\" stores the same ledgers as \"", pool.replacement, "\" but is not in the input"});
   const std::string move = "move its ledgers and then delete it, pass --accept " + rename_key(pool.cluster.name);
+  std::erase_if(plan.findings,
+                [&](const change::Finding& finding) { return pool.has_peers && finding.key() == rename_key(pool.replacement); });
   for (change::Finding& finding : plan.findings) {
     if (finding.key() != rename_key(pool.replacement)) continue;
     finding.message = fact + ", so it has either been renamed or omitted";

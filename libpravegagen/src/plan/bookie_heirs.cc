@@ -124,9 +124,13 @@ std::vector<BookiePool> other_pools(const std::vector<ComparedObject>& live, con
       const ClusterName wanted{pool.cluster.kind, pool.cluster.namespace_, std::string(name)};
       return std::ranges::any_of(objects, [&](const ComparedObject& set) { return is_bookies(set) && cluster_of(set) == wanted; });
     };
+    pool.has_peers =
+        has_bookies(live, heir) || std::ranges::any_of(live, [&](const ComparedObject& claim) {
+          return is_data(claim) && cluster_of(claim) == ClusterName{pool.cluster.kind, pool.cluster.namespace_, pool.replacement};
+        });
     // The finding about a rename has the new name, which is unambiguous only until the new bookies exist.
     pool.is_replaced = std::ranges::count(accepted, rename_key(cluster.second)) > 0 ||
-                       (heirs.size() == 1 && !has_bookies(live, heir) && std::ranges::count(accepted, rename_key(heir)) > 0);
+                       (heirs.size() == 1 && !pool.has_peers && std::ranges::count(accepted, rename_key(heir)) > 0);
     for (const ComparedObject& set : live) {
       if (is_policy_of_move(set, pool)) pool.is_replaced = true;
       if (is_bookies(set) && cluster_of(set) == pool.cluster && has_bookies(rendered, annotation_text(set.tree, kReplacedBy)))

@@ -20,6 +20,7 @@ struct BookiePool {
   ClusterName cluster;
   std::string replacement;   // The name of the resource in the input. It is empty if the pool has no bookies left.
   bool is_replaced = false;  // The user has accepted the rename, in this run or in an interrupted one.
+  bool has_peers = false;    // The resource in the input has a StatefulSet or PVCs already, so it is not new.
 };
 
 // Returns the value of --accept that confirms the rename of a BookkeeperCluster.
