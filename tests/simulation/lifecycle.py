@@ -114,8 +114,12 @@ def retained_counts(world):
 
 
 def start_after_abandoned_change(world, change):
-    """The volumes must permit the settings from either after or before the change, if a pod starts for every PVC."""
-    for patch in (change.patch, {}):
+    """The volumes must permit the settings from either after or before the change, if a pod starts for every PVC.
+
+    Once an upgrade has begun, the previous settings need the new version.
+    """
+    upgrade = {key: {"version": spec["version"]} for key, spec in change.patch.items() if "version" in spec}
+    for patch in (change.patch, {}, upgrade):
         world.input = Input(world.deployment, Change("start", merged(patch, retained_counts(world))))
         world.log(f"EVENT the user starts the cluster with {world.input.change.patch}")
         if world.driver.run(world).state != "rejected":

@@ -73,8 +73,8 @@ void Volumes::add(StoredData data, const std::vector<std::string>& templates) {
     const std::int64_t ordinal = ordinal_of(claim->name);
     const bool is_marked = has_selector_labels(*claim, set) || !at(claim->tree, {"metadata", "annotations", kOwnRecord}).is_null();
     const bool is_reached = ordinal <= data.count || ordinal < replicas_of(set).value_or(0);
-    const Value& application = at(claim->tree, {"metadata", "labels", "app"});
-    if (!is_marked && (!is_reached || (!application.is_null() && !has_our_marks(claim->tree)))) continue;
+    const bool has_application = names_application(at(claim->tree, {"metadata", "labels"}));
+    if (!is_marked && (!is_reached || (has_application && !has_our_marks(claim->tree)))) continue;
     data.claims.push_back(claim);
     if (!is_blank_claim(*claim)) data.count = ordinal + 1;
   }

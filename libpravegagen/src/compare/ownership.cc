@@ -53,11 +53,6 @@ std::string_view label_or_selector(const Value& object, std::string_view key) {
   return label.empty() ? (is_set ? own_labels(at(object, {"spec", "template"})) : match_labels(object)).text_at(key) : label;
 }
 
-bool names_application(const Value& labels) {
-  return labels.find("app") != nullptr || labels.find("app.kubernetes.io/name") != nullptr ||
-         labels.find("app.kubernetes.io/instance") != nullptr;
-}
-
 // bookkeeper-operator gives its ConfigMap no labels.
 bool is_bookie_settings(const Value& object) {
   return !at(object, "data").text_at("ZK_URL").empty() && !at(object, "data").text_at("BK_useHostNameAsBookieID").empty();
@@ -158,6 +153,11 @@ bool has_our_marks(const Value& object) {
   }
   return !app.empty() && app == release && name.starts_with(app) &&
          std::ranges::count(split(" -configmap -client -headless -admin-server", ' '), name.substr(app.size())) > 0;
+}
+
+bool names_application(const Value& labels) {
+  return labels.find("app") != nullptr || labels.find("app.kubernetes.io/name") != nullptr ||
+         labels.find("app.kubernetes.io/instance") != nullptr;
 }
 
 // A number with more than three digits is more likely the date of a backup.

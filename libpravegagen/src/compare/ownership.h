@@ -15,6 +15,9 @@ namespace pvg {
 // Returns whether the object has the labels or the selector of either mode. is_ours in shell/plan-functions.sh mirrors this function.
 [[nodiscard]] bool has_our_marks(const Value& object);
 
+// Returns whether the labels assign their object to any application.
+[[nodiscard]] bool names_application(const Value& labels);
+
 // Returns the number after the last dash of a pod's or PVC's name, or -1.
 [[nodiscard]] std::int64_t ordinal_of(std::string_view name);
 

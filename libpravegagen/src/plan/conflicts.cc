@@ -14,6 +14,7 @@ struct WriteGuard {
   ObjectIndex before;
   ObjectIndex live;
   std::vector<Blocker>& blockers;
+  bool knows_claims;  // Any other PVC is then created by our StatefulSet, which labels it.
 
   // Returns whether the object is expected to have our marks. A PVC can lack them, because users restore and provision PVCs.
   bool check(const ObjectRef& target) {
@@ -22,7 +23,7 @@ struct WriteGuard {
       blockers.push_back(conflict_with(name));
     }
     const ComparedObject* known = live.find(name) != nullptr ? live.find(name) : before.find(name);
-    return known == nullptr || target.kind == "Job" ? target.kind != "PersistentVolumeClaim" : has_our_marks(known->tree);
+    return known == nullptr || target.kind == "Job" ? knows_claims || target.kind != "PersistentVolumeClaim" : has_our_marks(known->tree);
   }
 
   void guard(Action& action) {
@@ -57,7 +58,7 @@ Blocker conflict_with(const ComparedObject& foreign) {
 
 void protect_foreign_objects(const std::vector<ComparedObject>& foreign, const std::vector<ComparedObject>& before,
                              const std::vector<ComparedObject>& live, Stages& stages) {
-  WriteGuard writes{ObjectIndex(foreign), ObjectIndex(before), ObjectIndex(live), stages.blockers};
+  WriteGuard writes{ObjectIndex(foreign), ObjectIndex(before), ObjectIndex(live), stages.blockers, std::ranges::any_of(live, is_data)};
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
       // A foreign PVC can have the name of an ordinal between two of ours.
