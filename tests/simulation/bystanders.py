@@ -58,6 +58,9 @@ def remove_obstacles(world):
         if obj.uid in cluster.foreign:
             world.log("the foreign objects that are in the way are deleted")
             cluster.remove(obj)
+        elif obj["kind"] == PVC and obj.uid in cluster.acquired:
+            # One of our pods has mounted the PVC, so the user hands it over as the hint of the conflict says.
+            cluster.patch(PVC, obj.name, {"metadata": {"labels": {"app.kubernetes.io/managed-by": "pravegagen"}}})
     world.obstacles = []
 
 
