@@ -89,7 +89,7 @@ def has_record(world, key):
                for claim in bystanders.own(world, PVC))
 
 
-def check_blocked_recreation(world, change):
+def check_blocked_recreation(world, change, has_lost_settings):
     given, world.input = world.input, Input(world.deployment, Change(change.name, merged(world.input.change.patch, change.patch)))
     world.log(f"EVENT the user recreates the cluster with a harmful input: {change.name}")
     if world.driver.name == "script" and not has_record(world, *change.patch):
@@ -97,6 +97,11 @@ def check_blocked_recreation(world, change):
         with world.driver.connect(world) as gateway:
             code, script, errors = world.driver.write_script(gateway, world.input)
         if not code and "could not be compared" not in script + errors:
+            raise safety.ViolationError(1, "the plan does not mention the missing record")
+    elif world.driver.name == "next" and has_lost_settings and not has_record(world, *change.patch):
+        # The teardown could not write the first record, because a foreign ConfigMap had replaced ours.
+        world.memory = {}
+        if "could not be compared" not in str(world.driver.call(world, [world.input.text], **world.input.options())["plan"]["notes"]):
             raise safety.ViolationError(1, "the plan does not mention the missing record")
     elif (outcome := world.driver.run(world)).state != "rejected" or bystanders.own(world, "StatefulSet"):
         raise safety.ViolationError(1, f"the harmful recreation is {outcome.state}: {outcome.message}")
@@ -153,6 +158,9 @@ class Lifecycle:
             return result
         self.end_faults()
         delete_data = self.random.random() < 0.5
+        has_orphans = any(not at(pod, "metadata", "ownerReferences") for pod in bystanders.own(world, "Pod"))
+        if world.driver.name == "reconcile" and not delete_data and has_orphans:
+            return "deleting a resource without a finalizer would leave the pods of an interrupted recreation"
         if self.random.random() < 0.25:
             bystanders.add_neighbor(world, self.random)
             world.cluster.settle()
@@ -160,9 +168,10 @@ class Lifecycle:
         tear_down(world, delete_data)
         world.pending = []
         change, world.change = world.change, NO_CHANGE
+        has_lost_settings = any(obj["kind"] == "ConfigMap" for obj in world.obstacles)
         resolve_doubts(world, delete_data)
         if result == "done" and not delete_data:
-            check_blocked_recreation(world, self.random.choice(harmful_changes(world)))
+            check_blocked_recreation(world, self.random.choice(harmful_changes(world)), has_lost_settings)
         elif not delete_data:
             start_after_abandoned_change(world, change)
         return self.recreate()
