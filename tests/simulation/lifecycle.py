@@ -29,6 +29,17 @@ def abandon(world, _random=None):
     raise AbandonedError
 
 
+def limit_of_unfinished_change(world):
+    """Returns why the manual says to finish a change before stopping the cluster, if one of its reasons applies."""
+    claims = bystanders.own(world, PVC)
+    if world.driver.name == "reconcile" and any(not at(pod, "metadata", "ownerReferences") for pod in bystanders.own(world, "Pod")):
+        return "deleting the resource leaves orphaned pods"
+    if world.driver.name == "reconcile" and any(at(claim, "metadata", "ownerReferences") for claim in claims):
+        return "deleting the resource deletes a new PVC"
+    added, bookies = (sum(claim.name.startswith(prefix) for claim in claims) for prefix in ("ledger-1-", "journal-"))
+    return "only some bookies have the new ledger volume" if 0 < added < bookies else None
+
+
 def check_torn_down(world, delete_data):
     rendered = {(obj["kind"], obj["metadata"]["name"]) for obj in world.driver.render(world.input)}
     for (kind, name), obj in world.cluster.objects.items():
@@ -158,9 +169,8 @@ class Lifecycle:
             return result
         self.end_faults()
         delete_data = self.random.random() < 0.5
-        has_orphans = any(not at(pod, "metadata", "ownerReferences") for pod in bystanders.own(world, "Pod"))
-        if world.driver.name == "reconcile" and not delete_data and has_orphans:
-            return "deleting a resource without a finalizer would leave the pods of an interrupted recreation"
+        if not delete_data and result is None and (limit := limit_of_unfinished_change(world)):
+            return f"known limit: {limit}"
         if self.random.random() < 0.25:
             bystanders.add_neighbor(world, self.random)
             world.cluster.settle()
