@@ -284,7 +284,6 @@ replace_pods() {
   if [ -z "$down" ] && ((min_ready > 0 && available < desired)); then not_yet 'A pod has not been ready for minReadySeconds yet' || return; fi
   [ -n "$next" ] || return 0
   "${old[next]}" || not_yet "Pod/$1-$next is not ready" || return
-  [[ $2 != restart || ${states[desired]} != *ready || ${revisions[desired]} != "$latest" ]] || not_yet "Pod/$1-$desired exceeds the replica count" || return
   uid=${uids[next]}
   if [ "${states[next]}" = ready ]; then
     [[ -z $down || $2/${MISSING_PODS-} == ascending/accepted ]] || not_yet "Pod/$1-$down is not ready" || return

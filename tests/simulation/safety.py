@@ -60,7 +60,9 @@ def disruption(world, state, old, new):
             if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
                 return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
     if server_of(pods[0]) == "zookeeper":
-        members = world.cluster.ensemble_of(stopped[0]).members
+        # A member whose pod and PVC were both created after the executor's last read had not joined at that time.
+        members = {name for name in world.cluster.ensemble_of(stopped[0]).members
+                   if ("Pod", name) in state or (PVC, f"data-{name}") in state or not world.cluster.get("Pod", name)}
         serving = {name for name in members if is_ready(state.get(("Pod", name)))}
         if len(members) >= 3 and 2 * len(serving) > len(members) >= 2 * len(serving - set(stopped)):
             return f"stopping {stopped[0]} costs the quorum of the members {sorted(map(ordinal, members))}"

@@ -181,6 +181,9 @@ Ownership::Ownership(const std::vector<ComparedObject>& rendered, const std::vec
   for (const ComparedObject& object : live) {
     if ((object.kind != "StatefulSet" && object.kind != "ConfigMap") || of(object) != Standing::own) continue;
     if (object.kind == "StatefulSet") add_set(object);
+    for (const Value& volume : items(at(object.tree, {"spec", "template", "spec", "volumes"}))) {
+      mounted_.insert(concat({object.namespace_, "/", at(volume, "persistentVolumeClaim").text_at("claimName")}));
+    }
     const std::string_view url = at(object.tree, "data").text_at("CONTROLLER_URL");
     const std::string_view host = url.empty() ? at(object.tree, "spec").text_at("serviceName") : url.substr(url.rfind('/') + 1);
     services_.insert(concat({object.namespace_, "/", host.substr(0, host.find_first_of(".:"))}));
@@ -226,8 +229,9 @@ Standing Ownership::of_rendered(const ComparedObject& live, const ComparedObject
     const bool is_copy = is_from_kubectl_expose(live) && !is_from_kubectl_expose(rendered) && resource_controller(live.tree) == nullptr;
     return serves_others || is_copy || (marked != cluster && has_generated_name(live, marked)) ? Standing::conflict : Standing::own;
   }
-  const bool is_restored = !at(live.tree, {"spec", "dataSource"}).is_null() || !at(live.tree, {"spec", "dataSourceRef"}).is_null();
-  if (is_restored && !names_application(own_labels(live.tree))) return Standing::borrowed;
+  // Users restore this PVC, and those of the upstream operator create it themselves.
+  const bool is_usable = !names_application(own_labels(live.tree)) || mounted_.contains(live.namespace_ + "/" + live.name);
+  if (live.kind == "PersistentVolumeClaim" && is_usable && has_our_marks(rendered.tree)) return Standing::borrowed;
   // An overlay can add objects without our marks, and in operator mode the input can override the labels of ZooKeeper's objects.
   const auto has_labels_of = [&](const ComparedObject& other) {
     return at(own_labels(live.tree), "app") == at(own_labels(other.tree), "app") &&

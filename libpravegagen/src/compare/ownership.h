@@ -53,6 +53,7 @@ class Ownership {
   std::map<std::string, const ComparedObject*> clusters_;  // The value is a rendered workload of the cluster, or nullptr.
   std::map<std::string, const ComparedObject*> sets_;      // The key is the start of the object_key of their pods and PVCs.
   std::set<std::string> services_;                         // The Services that our live objects name, as NAMESPACE/NAME.
+  std::set<std::string> mounted_;                          // The PVCs that they mount, in the same form.
 };
 
 }  // namespace pvg

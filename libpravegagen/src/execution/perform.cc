@@ -266,12 +266,6 @@ class ActionRun {
     const auto next = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) || !is_pod_ready(pod); });
     if (next == pods_.end()) return {};
     if (!is_old(*next)) return await(next);
-    // Another program can have scaled the StatefulSet up after it was read.
-    if (const ObjectRef added = target_.pod(std::ssize(pods_)); kind == Replacement::restart) {
-      const Value pod = cluster_.find(added);
-      if (!pod.is_null() && !is_being_deleted(pod) && has_latest_revision(pod, object_))
-        return wait_for(added, "exceeds the replica count");
-    }
     Outcome out = writing(deletion(*next), true);
     // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
     if (is_pod_ready(*next)) out = guarded(down == pods_.end() || (ascends && policy_.accepts_missing_pods) ? std::move(out) : await(down));
