@@ -109,7 +109,11 @@ func TestLoopOnUpstreamObjects(t *testing.T) {
 	loop := &pravegagen.Loop{Client: loggingClient{s}, Inputs: asInputs(resources...), Options: pravegagen.Options{Mode: pravegagen.ModeOperator}}
 	s.run(loop)
 	s.isSettled(loop, "upstream")
-	if writes := s.writesSince(0); len(writes) > 0 {
+	// If the loop starts before the pods are ready, it waits for them and then writes the record to the first PVC.
+	isRecord := func(write string) bool {
+		return strings.HasPrefix(write, "patch PersistentVolumeClaim/") && strings.HasSuffix(write, "-0")
+	}
+	if writes := slices.DeleteFunc(slices.Clone(s.writesSince(0)), isRecord); len(writes) > 0 {
 		t.Errorf("operator mode performed %v", writes)
 	}
 

@@ -65,6 +65,8 @@ NextStep request_step(Value::List marks, NextStep planned) {
 }
 
 void add_volume_records(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, NextStep& step) {
+  // The stream check is the last stage, and it runs again after every restart of the operator. These writes therefore wait for its end.
+  if (step.state == State::wait && step.action.text_at("component") == component_text(Component::controller)) return;
   const ObjectIndex index(live);
   for (const Action& action : record_volumes(rendered, live)) {
     const ComparedObject* claim = index.find(named_object(action.object));
