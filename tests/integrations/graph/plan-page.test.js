@@ -84,8 +84,8 @@ test("a blocked plan shows the location of the problem and how to acknowledge it
 
 test("a live object that is no longer rendered marks its component", async (t) => {
   const objects = JSON.parse(run("render", "-o", "json", quickstart));
-  const extra = structuredClone(objects.find(({ kind, metadata }) => kind === "PodDisruptionBudget" && metadata.name.endsWith("controller")));
-  extra.metadata.name = "previous";
+  const extra = structuredClone(objects.find(({ kind, metadata }) => kind === "Service" && metadata.name.endsWith("controller")));
+  extra.metadata.name += "-external";
   const live = save("live.json", JSON.stringify({ apiVersion: "v1", kind: "List", items: [...objects, extra] }));
   const page = await openPlan(t, ["--live", live, quickstart]);
   assert.match(await page.innerText("header"), /1 manifest removed/);
