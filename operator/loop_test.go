@@ -69,6 +69,16 @@ func TestGallery(t *testing.T) {
 			}
 			loop := &pravegagen.Loop{Client: loggingClient{s}, Inputs: []pravegagen.Input{{Name: path, Data: []byte(text)}}}
 			s.run(loop)
+			// An autoscaler can raise the replica count to its minimum after the loop has ended.
+			for _, scaler := range s.read("HorizontalPodAutoscaler", "") {
+				s.until("the minimum of the autoscaler", func() error {
+					if count := number(s.get("StatefulSet", scaler.GetName()), "spec.replicas"); count < number(scaler, "spec.minReplicas") {
+						return fmt.Errorf("got %d replicas", count)
+					}
+					return nil
+				})
+				s.run(loop)
+			}
 			s.isSettled(loop, "pravegagen")
 			for _, o := range must(pravegagen.Render(loop.Inputs, loop.Options)).Objects {
 				_, err := s.admin.Read(t.Context(), pravegagen.Read{APIVersion: o.APIVersion, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})

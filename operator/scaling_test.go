@@ -88,7 +88,11 @@ func TestDecommissionFails(t *testing.T) {
 		m.quiet(3 * time.Second)
 		m.unchanged(claims)
 		m.hook.Store(nil)
-		m.delete("Job", "bk-bookie-4-decommission")
+		// A restarted operator retries the Job, so it can have deleted the Job already.
+		job := pravegagen.Reference{APIVersion: "batch/v1", Kind: "Job", Namespace: m.namespace, Name: "bk-bookie-4-decommission"}
+		if err := m.admin.Write(m.Context(), pravegagen.Write{Verb: pravegagen.VerbDelete, Object: job}); err != nil && (!m.isMortal || !isStatus(err, 404)) {
+			m.Fatal(err)
+		}
 		m.allReady()
 		m.hasBookies(4)
 	})

@@ -390,9 +390,9 @@ read_managers() {
 }
 
 # Usage: take_installed_fields OBJECT RESOURCE_VERSION. The next apply then removes those fields unless its manifest has them. The records
-# of unfinished changes and of other tools are exempt. Prints the new resourceVersion.
+# of unfinished changes and of other tools are exempt, and so is the immutable loadBalancerClass. Prints the new resourceVersion.
 take_installed_fields() {
-  local owned all='{}' kept='"f:(pravegagen.io/res|kubectl.kubernetes.io/|meta.helm.sh/|argocd.argoproj.io/)[^"]*":\{\}'
+  local owned all='{}' kept='"f:(pravegagen.io/res|kubectl.kubernetes.io/|meta.helm.sh/|argocd.argoproj.io/|loadBalancerClass)[^"]*":\{\}'
   for owned in ${installed[@]+"${installed[@]}"}; do
     all=$(kube patch --local -f - --type=merge -p '{"fields":'"$owned}" -o 'jsonpath={.fields}' <<<'{"apiVersion":"pravegagen.io/v1alpha1","kind":"Fields","metadata":{"name":"all"},"fields":'"${all:-null}}") || return
   done

@@ -65,8 +65,10 @@ void add_events(const GroupPass& pass, const Value& resource, const Value& statu
 }
 
 // The status comes before the other writes. If a resource has changed since it was read, its patch fails, and the step ends there.
+// A finished update writes the records on the PVCs first, because a user can delete the cluster as soon as it is Ready.
 void report(const GroupPass& pass, NextStep& step) {
   Value::List writes;
+  if (step.state == State::done && write_failure(pass).empty()) std::swap(writes, step.writes);
   bool is_announced = step.state != State::write;
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
     const Value& resource = pass.group[i].resource;

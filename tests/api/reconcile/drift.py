@@ -172,6 +172,18 @@ class DriftTest(OperatorCase):
         self.steps()
         self.assertEqual(self.writes, [])
 
+    def test_volumes_have_their_records_before_the_resource_is_ready(self) -> None:
+        self.cluster.store(resource(ZK))
+        is_ready = False
+        for _ in range(200):
+            self.kill_after = len(self.writes) + 1
+            self.step()
+            if is_ready := "status" in self.cluster.get(*ZK) and self.condition(ZK, "Ready")["status"] == "True":
+                break
+        self.assertTrue(is_ready)
+        for claim in self.cluster.all("PersistentVolumeClaim"):
+            self.assertIn("pravegagen.io/record", claim["metadata"].get("annotations", {}))
+
     def test_volumes_without_a_record_cause_an_event(self) -> None:
         self.install(resource(ZK))
         self.remove(ZK)
