@@ -412,7 +412,9 @@ const char *pvg_status_text(pvg_status status) {
   switch (static_cast<int>(status)) {
     case PVG_OK: return "success";
     case PVG_INVALID_INPUT: return "the input has errors";
-    case PVG_BAD_ARGUMENT: return "invalid argument";
+    case PVG_BAD_ARGUMENT:
+      return "invalid argument: check that pvg_options is initialized with PVG_OPTIONS_INIT, that the function supports its format, and "
+             "that no required pointer is NULL and no number is out of range";
     case PVG_UNSUPPORTED: return "option not supported by this version of the library";
     case PVG_NO_MEMORY: return "out of memory";
     case PVG_INTERNAL: return "internal error";

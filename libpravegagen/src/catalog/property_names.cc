@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "catalog/property_effect.h"
+#include "schema/abbreviation.h"
 #include "text/diagnostic.h"
 #include "text/trim.h"
 
@@ -150,6 +151,9 @@ NameSuggestion suggest_property(Product product, std::string_view name, std::opt
   const std::string_view tail = without_component(product, plain);
   if (!tail.empty() && has_known_component(product, plain)) return suggestion(product, {tail}, release);
   const std::vector<std::string_view> near = all_nearest(plain, names);
+  if (near.empty() && tail.empty()) {
+    if (const std::string_view full = expanded_name(plain, names); !full.empty()) return suggestion(product, {full}, release);
+  }
   if (!near.empty() || tail.empty()) return suggestion(product, near, release);
   return suggestion(product, {tail}, release);
 }

@@ -199,6 +199,22 @@ void add_properties(std::string_view name, Value::List& matches) {
   }
 }
 
+// A diagnostic code has the same keys as a field. The code takes the place of the kind, and there is no API version.
+void add_diagnostic_code(std::string_view name, Value::List& matches) {
+  for (const CodeFacts& facts : code_table()) {
+    const std::string code = code_text(facts.code);
+    if (!equal_ignoring_case(name, code) && name != std::string_view(code).substr(3)) continue;
+    const std::string description = concat({"This diagnostic (", facts.name, ") means that ", facts.title,
+                                            ". For an example, see docs/diagnostics.md#", lower_case(code), "."});
+    matches.push_back(Value::map({{"apiVersion", ""},
+                                  {"kind", code},
+                                  {"path", ""},
+                                  {"description", description},
+                                  {"facts", Value(Value::Map())},
+                                  {"fields", Value(Value::List())}}));
+  }
+}
+
 std::string property_hint(std::string_view name) {
   for (const Product product : {Product::pravega, Product::bookkeeper, Product::zookeeper}) {
     if (std::string hint = suggest_property(product, name).hint; !hint.empty()) return hint;
@@ -254,7 +270,8 @@ std::string match_text(const Value& match) {
   const std::string_view path = match.text_at("path");
   std::string out(match.text_at("kind"));
   if (!path.empty()) out.append(".").append(path);
-  out.append("  (").append(match.text_at("apiVersion")).append(")\n");
+  if (const std::string_view version = match.text_at("apiVersion"); !version.empty()) out.append("  (").append(version).append(")");
+  out += '\n';
   if (const std::string_view doc = match.text_at("description"); !doc.empty()) out.append("  ").append(doc).append("\n");
   const Value::Map& facts = match.find("facts")->members();
   std::size_t width = 0;
@@ -301,12 +318,15 @@ Value explain_field(std::string_view path, Diagnostics& diagnostics) {
   Value::List matches;
   if (question.names) matches = matches_of(question, hint);
   if (matches.empty() && !question.kind_named) add_properties(path, matches);
+  if (matches.empty()) add_diagnostic_code(path, matches);
   if (matches.empty()) {
+    const bool is_code = equal_ignoring_case(path.substr(0, 3), "PVG");
+    if (is_code) hint = "docs/diagnostics.md lists all codes";
     if (hint.empty() && !question.kind_named) hint = kind_hint(path.substr(0, path.find('.')));
     if (hint.empty()) hint = property_hint(path);
     Diagnostic problem;
     problem.code = Code::unknown_field;
-    problem.message = "unknown field or property " + quoted(path);
+    problem.message = (is_code ? "unknown diagnostic code " : "unknown field or property ") + quoted(path);
     problem.hint = std::move(hint);
     diagnostics.add(std::move(problem));
   }

@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "catalog/comma_list.h"
 #include "catalog/property_effect.h"
 #include "catalog/property_names.h"
 #include "effective/server_checks.h"
 #include "effective/start_scripts.h"
 #include "resources/ports.h"
+#include "rules/addresses.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/quantity.h"
@@ -92,6 +94,28 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   if (!matches || admits_addresses || probe_works) return;
   report_property(server, active, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, harmful->message,
                   "remove this option");
+}
+
+// BookKeeper reads httpServerHost since 4.15. The caller skips the properties that an image does not read.
+void check_http_host(const CheckedServer& server, const ActiveProperty& active) {
+  const std::string host = lower_case(trim(active.setting->value));
+  if (host != "localhost" && !host.starts_with("127.") && host != "::1" && host != "[::1]" && host != "0:0:0:0:0:0:0:1") return;
+  const bool is_probed = !at(*server.config.container, {"readinessProbe", "httpGet"}).is_null();
+  if (!is_probed && !server.is_hardened()) return;
+  report_property(
+      server, active, Severity::warning, Code::risky_property,
+      concat({"the HTTP server would listen only on the loopback address, but ",
+              is_probed ? "the readiness probe and the drain Job connect to the pod's address, so the bookies would never become ready"
+                        : "the drain Job connects to the pod's address, so a scale-down would fail"}),
+      "remove this option; to restrict access to the port, set spec.networkPolicy.enabled to true in the RenderConfig");
+}
+
+// rules/addresses.cc checks the typed field.
+void check_s3_host(const CheckedServer& server, const ActiveProperty& active) {
+  if (active.cause.route == Cause::Route::field || active.setting->secret || server.config.storage.type != "S3") return;
+  const Setting bucket = server.config.property_or_default("s3.bucket");
+  if (const auto problem = rules::virtual_host_problem(active.setting->value, bucket.secret ? "" : bucket.value))
+    report_property(server, active, Severity::warning, Code::bad_address, problem->message, problem->hint);
 }
 
 // The operators' webhooks parse these values, and the rules that mirror them report a value that is not a number.
@@ -188,6 +212,10 @@ void check_property_value(const CheckedServer& server, const ActiveProperty& act
   const Setting& setting = *active.setting;
   rules.secret = rules.secret || setting.origin.kind == Origin::Kind::secret || (setting.secret && !setting.reference.empty());
   std::optional<PropertyProblem> problem = property_value_problem(rules, setting.value);
+  if (const std::string meant = rules.type == PropertyType::list ? with_commas(setting.value) : ""; !meant.empty()) {
+    if (!problem) problem = PropertyProblem{Code::property_type, false, std::string(kWrongSeparator), "separate the items with commas"};
+    if (!property_value_problem(rules, meant)) problem->meant = meant;
+  }
   if (!problem || has_webhook_rule(setting, *problem, server.is_hardened())) return;
   if (rules.instead().starts_with("spec.config.")) {
     // The schema checks the typed field of this property, so the other routes use the schema's codes.
@@ -232,6 +260,8 @@ std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
     if (!active.cause || !setting.known) continue;
     if (!property.needs().starts_with(kTyped)) check_property_value(server, active, property);
     check_harm(server, active);
+    if (property.key() == "httpServerHost") check_http_host(server, active);
+    if (property.key() == rules::kS3EndpointProperty) check_s3_host(server, active);
   }
   for (const Setting& setting : config.overridden) check_overridden(server, setting);
   return out;

@@ -9,7 +9,9 @@
 #include "resources/operator_values.h"
 #include "resources/spec_access.h"
 #include "schema/pass_through_type.h"
+#include "schema/value_text.h"
 #include "text/kubernetes_names.h"
+#include "text/trim.h"
 
 namespace pvg::detail {
 
@@ -178,7 +180,23 @@ void audit_image(const std::string& image, FieldPath path, Findings& findings) {
   if (problem) findings.harm(Code::refused_value, std::move(path), "the image \"" + image + "\" " + *problem);
 }
 
-void audit_container(const OrUser<kube::Container>& item, const NameSet& volumes, Findings& findings) {
+// A container without an image is usually an override whose name matches no container.
+std::string missing_image_hint(const std::vector<OrUser<kube::Container>>& siblings) {
+  std::vector<std::string> names;
+  for (const OrUser<kube::Container>& sibling : siblings) {
+    if (const auto* generated = std::get_if<kube::Container>(&sibling)) {
+      names.push_back(pvg::quoted(generated->name));
+    } else if (const auto& written = std::get<Value>(sibling); !written.text_at("image").empty()) {
+      names.push_back(pvg::quoted(written.text_at("name")));
+    }
+  }
+  constexpr const char* kAddImage = "add an image field in the form NAME:TAG";
+  if (names.empty()) return kAddImage;
+  return concat({"to override a container in a pod template, use the name ", join(names, " or "), "; for a new container, ", kAddImage});
+}
+
+void audit_container(const OrUser<kube::Container>& item, const std::vector<OrUser<kube::Container>>& siblings, const NameSet& volumes,
+                     Findings& findings) {
   NameSet paths;
   if (const auto* ours = std::get_if<kube::Container>(&item)) {
     for (const OrUser<kube::VolumeMount>& mount : ours->volume_mounts) {
@@ -198,7 +216,7 @@ void audit_container(const OrUser<kube::Container>& item, const NameSet& volumes
   const Value& user = std::get<Value>(item);
   if (user.text_at("image").empty()) {
     findings.error(Code::image_missing, findings.path_to(user, "image"),
-                   "container \"" + std::string(user.text_at("name")) + "\" has no image", "add an image field in the form NAME:TAG");
+                   "container \"" + std::string(user.text_at("name")) + "\" has no image", missing_image_hint(siblings));
   } else {
     audit_image(std::string(user.text_at("image")), findings.path_to(user, "image"), findings);
   }
@@ -327,8 +345,8 @@ void audit_pod(const kube::PodSpec& pod, const std::vector<kube::ClaimTemplate>&
   for (const kube::ClaimTemplate& claim : claims) volumes.insert(claim.metadata.name);
 
   audit_node_selector(pod.node_selector, findings);
-  for (const auto& container : pod.init_containers) audit_container(container, volumes, findings);
-  for (const auto& container : pod.containers) audit_container(container, volumes, findings);
+  for (const auto& container : pod.init_containers) audit_container(container, pod.init_containers, volumes, findings);
+  for (const auto& container : pod.containers) audit_container(container, pod.containers, volumes, findings);
   audit_values(pod, claims, findings);
   audit_warned(pod, claims, findings);
 }

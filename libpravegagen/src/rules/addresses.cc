@@ -1,7 +1,10 @@
 // Rules about addresses and places outside of Kubernetes, which the images' start scripts and the servers take apart.
+#include "rules/addresses.h"
+
 #include <string>
 #include <string_view>
 
+#include "catalog/comma_list.h"
 #include "resources/ports.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
@@ -43,7 +46,7 @@ void check_addresses(const std::optional<std::string>& list, PathMaker path, std
       return;
     }
     std::string hint = "use HOST:PORT with a DNS name or an IPv4 address, and separate several addresses with commas";
-    if (is_host(host_in(address)) && address.find(';') == std::string_view::npos) {
+    if (is_host(host_in(address)) && address.find(';') == std::string_view::npos && with_commas(address).empty()) {
       const std::string_view rest = address.substr(address.find(host_in(address)) + host_in(address).size());
       const std::string_view given =
           rest.starts_with(':') ? rest.substr(1, rest.find_first_not_of("0123456789", 1) - 1) : std::string_view();
@@ -76,16 +79,6 @@ void check_endpoint(const std::optional<std::string>& endpoint, PathMaker path, 
                 set_hint_at(path(), yaml_string("https://" + url)) + " (or use http://)");
 }
 
-// Pravega cannot select path-style requests, and its AWS SDK puts the bucket in front of every host name that starts with "s3".
-void check_virtual_host(const S3Storage& s3, DecodeContext& context) {
-  const std::string_view host = host_in(value_or_empty(s3.endpoint));
-  if (!host.starts_with("s3") || host.find(".amazonaws.com") != std::string_view::npos) return;
-  const std::string used = concat({value_or_empty(s3.bucket), ".", host});
-  context.warning(Code::bad_address, pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::s3, &S3Storage::endpoint>(),
-                  "this host name starts with \"s3\", so the segment stores connect to " + used + " instead",
-                  "use a host name that does not start with \"s3\", unless " + used + " resolves and the server's certificate covers it");
-}
-
 // init_tier2.sh of the image waits for ever for address and bucket, and prints the address.
 void check_ecs(const EcsStorage& ecs, DecodeContext& context) {
   const FieldPath path = pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::ecs>();
@@ -105,6 +98,16 @@ void check_ecs(const EcsStorage& ecs, DecodeContext& context) {
 
 }  // namespace
 
+std::optional<PropertyReason> virtual_host_problem(std::string_view endpoint, std::string_view bucket) {
+  const std::string_view host = host_in(endpoint);
+  const bool has_login = endpoint.find('@') != std::string_view::npos;
+  if (!host.starts_with("s3") || has_login || host.find(".amazonaws.com") != std::string_view::npos) return std::nullopt;
+  const std::string used = concat({bucket.empty() ? "BUCKET" : bucket, ".", host});
+  return PropertyReason{
+      "this host name starts with \"s3\", so the segment stores connect to " + used + " instead",
+      "use a host name that does not start with \"s3\", unless " + used + " resolves and the server's certificate covers it"};
+}
+
 void addresses(const BookkeeperResource& resource, DecodeContext& context) {
   check_addresses(resource.spec.zookeeper_uri, &field_path<&BookkeeperClusterSpec::zookeeper_uri>, "2181", context);
 }
@@ -122,7 +125,11 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
     check_bucket(storage.s3->bucket, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::bucket>, context);
     check_prefix(storage.s3->prefix, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::prefix>, context);
     check_endpoint(storage.s3->endpoint, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>, context);
-    check_virtual_host(*storage.s3, context);
+    const auto problem = virtual_host_problem(value_or_empty(storage.s3->endpoint), value_or_empty(storage.s3->bucket));
+    if (problem && !option(options_of(resource), kS3EndpointProperty)) {
+      context.warning(Code::bad_address, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>(),
+                      problem->message, problem->hint);
+    }
     const bool has_keys = option(options_of(resource), "s3.connect.config.access.key").has_value();
     if (!is_set(storage.s3->credentials_secret) && !is_set(storage.s3->role) && !has_keys) {
       context.error(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3>(),

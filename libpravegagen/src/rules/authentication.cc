@@ -56,22 +56,30 @@ SigningKey signing_key(const TextMap& options, std::string_view today, std::stri
 
 // ValidateAuthenticationSettings.
 void authentication_options(const PravegaResource& resource, DecodeContext& context) {
-  // The webhook never saw a v1alpha1 resource, which could enable authentication through options alone.
-  if (!resource.document->renames.empty() && !value_or_empty(resource.spec.authentication).enabled.value_or(false)) return;
+  // The operator of the v1alpha1 API (0.4) checked none of these options, so its resources get only warnings.
+  const bool is_v1alpha1 = !resource.document->renames.empty();
   const TextMap& options = options_of(resource);
   const bool enabled = value_or_empty(resource.spec.authentication).enabled.value_or(false);
-  auto_scale_authentication(options, enabled, context);
+  if (!is_v1alpha1) {
+    auto_scale_authentication(options, enabled, context);
+  } else if (enabled && !is_true(option(options, kAutoScaleAuth)) && !is_true(option(options, kAutoScaleAuthBefore))) {
+    const std::string name = option_in_release(kAutoScaleAuth, resource, context.mode());
+    context.warning(Code::authentication_options, pravega_options_path() / std::string_view(name),
+                    "authentication is enabled, but this option is not \"true\", so the segment stores do not use authentication",
+                    set_hint(name, "\"true\""));
+  }
   if (!enabled) return;
   const SigningKey controller =
       signing_key(options, "controller.security.auth.delegationToken.signingKey.basis", "controller.auth.tokenSigningKey");
   const SigningKey segment_store = signing_key(options, "autoScale.security.auth.token.signingKey.basis", "autoScale.tokenSigningKey");
   for (const SigningKey& key : {controller, segment_store}) {
-    if (key.value) continue;
+    if (key.value || is_v1alpha1) continue;
     context.error(Code::authentication_options, pravega_options_path() / key.option,
                   "this option is required in operator mode when authentication is enabled", "set this option to the token signing key");
   }
   if (controller.value && segment_store.value && *controller.value != *segment_store.value) {
-    context.report(Severity::error, Code::authentication_options, pravega_options_path() / segment_store.option,
+    context.report(is_v1alpha1 ? Severity::warning : Severity::error, Code::authentication_options,
+                   pravega_options_path() / segment_store.option,
                    "the segment stores must use the same token signing key as the controllers",
                    "set this option to the same value as " + std::string(controller.option), Point::value, true);
   }
@@ -86,11 +94,12 @@ void secrets(const PravegaResource& resource, DecodeContext& context) {
   const PravegaAuthentication& authentication = value_or_empty(resource.spec.authentication);
   if (authentication.enabled.value_or(false)) return;
   const std::string message = "this Secret is not used because spec.authentication.enabled is not true";
+  const std::string hint = "to use it, set `enabled: true` in spec.authentication; otherwise remove this field";
   if (is_set(authentication.password_auth_secret)) {
-    ignored(context, field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::password_auth_secret>(), message);
+    ignored(context, field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::password_auth_secret>(), message, hint);
   }
   if (is_set(authentication.controller_token_secret)) {
-    ignored(context, field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::controller_token_secret>(), message);
+    ignored(context, field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::controller_token_secret>(), message, hint);
   }
 }
 

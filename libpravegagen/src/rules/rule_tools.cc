@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "catalog/comma_list.h"
 #include "catalog/property_names.h"
 #include "resources/operator_values.h"
 #include "resources/text_volumes.h"
@@ -131,6 +132,8 @@ void check_text_volumes(const TextMap& options, PathMaker path, DecodeContext& c
     if (parsed.malformed) {
       context.error(Code::bad_volume_option, path() / name, "the entry " + quoted(*parsed.malformed) + " does not have the form " + form,
                     "use a comma-separated list of " + form + " entries");
+    } else if (const std::string meant = with_commas(*text); !meant.empty() && !parse_text_volumes(meant, source).malformed) {
+      context.warning(Code::bad_volume_option, path() / name, std::string(kWrongSeparator), set_hint(name, yaml_string(meant)));
     }
     for (const TextVolume& volume : parsed.volumes) {
       if (names.insert(volume.name).second) continue;

@@ -133,8 +133,25 @@ bool check_choice(const std::string& text, const Field& row, const Path& path, D
   return false;
 }
 
+// Returns the hint for a YAML list in place of a comma-separated string. This layer does not know which properties are secret, so the
+// hint repeats the items only if the name ends like that of a known list.
+std::string joining_hint(std::string_view name, const Value& list, const Path& path, const DecodeContext& context) {
+  constexpr std::string_view kEndings =
+      "Directories Dirs dirs Mounts keeperUri Servers zk.connect.uri Protocols protocolVersion ciphersuites whitelist schemes Roles "
+      "Components StartupUsers AuthName";
+  std::vector<std::string> texts;
+  for (const Value& item : list.items()) {
+    if (item.is_map() || item.is_list()) break;
+    texts.push_back(item.is_string() ? item.string() : written_text(item, context));
+  }
+  const bool is_known = std::ranges::any_of(split(kEndings, ' '), [&](std::string_view ending) { return name.ends_with(ending); });
+  if (!is_known || is_secret_key(name) || texts.empty() || texts.size() != list.items().size()) return {};
+  return set_hint_at(path.own(), yaml_string(join(texts, ",")));
+}
+
 // YAML reads `version: 0.10` as a number. Quotes are not enough there, because a version has three numbers.
 std::string string_hint(const Field& row, const Value& value, const Path& path, const DecodeContext& context) {
+  if (value.is_list()) return joining_hint(row.name, value, path, context);
   if (row.facts.format == Format::version && value.kind() == Kind::number)
     return set_hint_at(path.own(), yaml_string(written_text(value, context) + ".0"));
   return quoting_hint(value, path.own(), context, row.facts.secret);
@@ -157,8 +174,10 @@ void decode_boolean(const Value& value, const Path& path, void* member, DecodeCo
     return;
   }
   std::string hint;
-  if (value.is_string() && (value.string() == "true" || value.string() == "false")) {
-    hint = set_hint_at(path.own(), value.string()) + " (without quotes)";
+  if (const std::string text = value.is_string() ? lower_case(value.string()) : ""; text == "true" || text == "false") {
+    hint = set_hint_at(path.own(), text) + " (without quotes)";
+  } else if (const Value* inner = value.is_map() ? value.find("enabled") : nullptr; inner != nullptr && inner->kind() == Kind::boolean) {
+    hint = set_hint_at(path.own(), inner->boolean() ? "true" : "false");
   }
   wrong_type("a boolean", value, path, context, std::move(hint));
 }
@@ -239,7 +258,9 @@ void decode_text_map(const Field& row, const Value& value, const Path& path, voi
     const Path entry_path = path / entry.key;
     if (!entry.value.is_string()) {
       const bool secret = row.facts.secret || is_secret_key(entry.key);
-      wrong_type("a string", entry.value, entry_path, context, quoting_hint(entry.value, entry_path.own(), context, secret), secret);
+      std::string hint = entry.value.is_list() && !secret ? joining_hint(entry.key, entry.value, entry_path, context)
+                                                          : quoting_hint(entry.value, entry_path.own(), context, secret);
+      wrong_type("a string", entry.value, entry_path, context, std::move(hint), secret);
       continue;
     }
     entries.emplace_back(entry.key, entry.value.string());
@@ -273,11 +294,19 @@ void decode_field(const Field& row, const Value& value, const Path& path, void* 
       if (value.is_map()) {
         decode_object(value, {&scope, row.table(), path}, row.emplace(member), context);
       } else {
-        wrong_type("an object", value, path, context);
+        const bool is_switch = value.kind() == Kind::boolean && row.table().find("enabled") != nullptr;
+        wrong_type("an object", value, path, context,
+                   is_switch ? set_hint(row.name, value.boolean() ? "{enabled: true}" : "{enabled: false}") : std::string());
       }
       return;
     case FieldType::kubernetes:
-      if (check_pass_through(value, row.facts.kubernetes, path, context)) set(member, value);
+      if (!check_pass_through(value, row.facts.kubernetes, path, context)) return;
+      // Operator mode drops unknown fields later, by the API version of each operator.
+      if (context.unknown_fields() == UnknownFields::prune && context.mode() == Mode::hardened) {
+        set(member, normalise_pass_through(value, row.facts.kubernetes, PassThroughAge::current_pruned));
+      } else {
+        set(member, value);
+      }
       return;
   }
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "schema/abbreviation.h"
 #include "schema/kubernetes_types.h"
 #include "schema/pass_through.h"
 #include "schema/pass_through_type.h"
@@ -69,13 +70,21 @@ std::string one_level_down(KubernetesType type, std::string_view name, int minor
   return found;
 }
 
-std::string unknown_field_hint(KubernetesType type, std::string_view name, int minor) {
-  if (std::string other = one_level_down(type, name, minor); !other.empty()) return did_you_mean(other);
+std::string unknown_field_hint(KubernetesType type, std::string_view name, const std::string& parent, int minor) {
+  const auto move_to = [&](std::string_view place) { return concat({"move this field to ", parent, parent.empty() ? "" : ".", place}); };
+  const std::string_view type_name = name_of(type);
+  if (name == "spec" && type_name.ends_with("Spec")) return "move the fields of this spec up one level, directly under " + parent;
+  if (type_name == "PersistentVolumeClaimSpec" && (name == "size" || name == "storage" || name == "capacity"))
+    return move_to("resources.requests.storage");
+  if (const std::string other = one_level_down(type, name, minor); !other.empty()) return move_to(other);
+  if ((type_name == "PodTemplateSpec" || type_name == "PodSpec") && find_field(*find_kubernetes_type("Container"), name) != nullptr)
+    return move_to(concat({type_name == "PodSpec" ? "" : "spec.", "containers[].", name}));
   std::vector<std::string_view> names;
   for (const KubernetesField& field : fields_of(type)) {
     if (field.known_in(minor)) names.push_back(field.name());
   }
-  const std::string_view near = nearest(name, names);
+  std::string_view near = nearest(name, names);
+  if (near.empty()) near = expanded_name(name, names);
   return near.empty() ? std::string() : did_you_mean(near);
 }
 
@@ -147,7 +156,7 @@ void PassThroughChecker::check_object(const Value& value, const Expectation& exp
     }
     const KubernetesField* field = find_field(expected.type, member.key);
     if (field == nullptr || !field->known_in(minor_)) {
-      unknown_field(expected.type, field, path / member.key, member.key);
+      unknown_field(expected.type, field, path, member.key);
     } else if (!member.value.is_null()) {
       check_age(*field, path / member.key);
       // An environment variable is named beside its value.
@@ -175,7 +184,9 @@ void PassThroughChecker::check_directive(const Value& value, const Path& path) {
   if (!value.is_string()) return wrong_type(value, FieldKind::string, path);
   const std::string& text = value.string();
   if (text == "merge" || text == "replace" || text == "delete") return;
-  error(Code::not_in_enum, path, "must be merge, replace or delete, got " + quoted(text));
+  const std::string_view near = nearest(text, {"merge", "replace", "delete"});
+  error(Code::not_in_enum, path, "must be merge, replace or delete, got " + quoted(text),
+        near.empty() ? std::string() : did_you_mean(near));
 }
 
 void PassThroughChecker::check_required(const Value& value, const Expectation& expected, const Path& path) {
@@ -299,8 +310,8 @@ void PassThroughChecker::unknown_field(KubernetesType type, const KubernetesFiel
   if (context_.unknown_fields() == UnknownFields::keep) return;
   const bool refused = context_.unknown_fields() == UnknownFields::error;
   if (refused) ok_ = false;
-  context_.report(refused ? Severity::error : Severity::warning, Code::unknown_field, path.own(), unknown_text(field),
-                  field == nullptr ? unknown_field_hint(type, name, minor_) : std::string(), Point::key);
+  context_.report(refused ? Severity::error : Severity::warning, Code::unknown_field, (path / name).own(), unknown_text(field),
+                  field == nullptr ? unknown_field_hint(type, name, path.own().text(), minor_) : std::string(), Point::key);
 }
 
 // The API version of the operator that takes a document of this kind.

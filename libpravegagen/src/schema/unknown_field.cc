@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "schema/abbreviation.h"
 #include "schema/kubernetes_types.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
@@ -85,6 +86,52 @@ std::string pod_template_hint(std::string_view name, const Scope& scope) {
   return paths.empty() ? std::string() : "move this field to " + join(paths, " or ") + " (hardened mode only)";
 }
 
+// A feature that users look for under another name than the one that configures it.
+struct FeatureHint {
+  std::string_view table;  // The hint applies in this table and in all tables inside it.
+  std::string_view words;  // The unknown name contains one of these lowercase words, which '|' separates.
+  std::string_view hint;
+};
+
+constexpr std::string_view kBudgetWords = "disruption|pdb|minavailable|maxunavailable";
+constexpr FeatureHint kFeatureHints[] = {
+    {"BookkeeperClusterSpec", kBudgetWords, "to configure the PodDisruptionBudget, set spec.maxUnavailableBookkeeperReplicas"},
+    {"ZookeeperClusterSpec", kBudgetWords, "to configure the PodDisruptionBudget, set spec.maxUnavailableReplicas"},
+    {"PravegaClusterSpec", kBudgetWords,
+     "to configure the PodDisruptionBudgets, set spec.pravega.maxUnavailableControllerReplicas or "
+     "spec.pravega.maxUnavailableSegmentStoreReplicas"},
+    {"PravegaClusterSpec", "nodeport",
+     "for fixed node ports, set grpc, rest or segmentStore in spec.externalAccess.nodePorts (hardened mode only)"},
+    {"PravegaClusterSpec", "sourcerange|cidr|allowedip|allowlist|whitelist",
+     "to restrict client addresses, set spec.externalAccess.loadBalancerSourceRanges (hardened mode only)"},
+    {"PravegaClusterSpec", "balancerclass|lbclass", "set spec.externalAccess.loadBalancerClass (hardened mode only)"},
+    {"BookkeeperClusterSpec", "ledgervol|ledgerdi|ledgersize|ledgerpvc",
+     "configure the volume in spec.storage.ledgerVolumeClaimTemplate; for several volumes, list their paths in "
+     "spec.options.ledgerDirectories"},
+    {"BookkeeperClusterSpec", "journalvol|journaldi|journalsize|journalpvc",
+     "configure the volume in spec.storage.journalVolumeClaimTemplate; for several volumes, list their paths in "
+     "spec.options.journalDirectories"},
+    {"BookkeeperClusterSpec", "indexvol|indexdisk|indexsize|indexpvc", "configure the volume in spec.storage.indexVolumeClaimTemplate"},
+    {"TLSPolicy", "enable", "to enable TLS, set controllerSecret and segmentStoreSecret in spec.tls.static instead"},
+    {"Persistence", "enable", "set spec.storageType to persistence or ephemeral instead"},
+    {"Ephemeral", "enable", "set spec.storageType to ephemeral or persistence instead"},
+    {"Metrics", "enable", "to enable metrics, set provider instead, for example to prometheus"},
+    {"Monitoring", "enable", "to enable monitoring, set podMonitor, rules or dashboard to true instead"},
+};
+
+std::string_view feature_hint(std::string_view name, const Scope& scope) {
+  const std::string lowered = lower_case(name);
+  for (const Scope* around = &scope; around != nullptr; around = around->outer) {
+    for (const FeatureHint& feature : kFeatureHints) {
+      if (feature.table != around->table.name) continue;
+      for (const std::string_view word : split(feature.words, '|')) {
+        if (lowered.find(word) != std::string::npos) return feature.hint;
+      }
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string unknown_field_hint(std::string_view name, const Scope& scope) {
@@ -95,8 +142,15 @@ std::string unknown_field_hint(std::string_view name, const Scope& scope) {
   if (std::string hint = pod_template_hint(name, scope); !hint.empty()) return hint;
   std::vector<std::string_view> names;
   for (const Field& row : scope.table.fields) names.push_back(row.name);
-  if (const std::string_view near = nearest(name, names); !near.empty()) return suggestion(quoted(near));
-  return std::string(known_mistake({}, scope.table));
+  std::string_view near = nearest(name, names);
+  // Renaming nodePort to nodePorts is not enough, because that field is an object.
+  if (const std::string_view hint = feature_hint(name, scope); !hint.empty() && (near.empty() || near == "nodePorts"))
+    return std::string(hint);
+  if (near.empty() && (name == "enabled" || name == "enable"))
+    return "remove this field; the enclosing object applies whenever it is set, so omit that object if you do not want it";
+  const std::string_view general = known_mistake({}, scope.table);
+  if (near.empty() && general.empty()) near = expanded_name(name, names);
+  return near.empty() ? std::string(general) : suggestion(quoted(near));
 }
 
 void report_unknown_field(std::string_view name, const Scope& scope, DecodeContext& context) {

@@ -50,6 +50,8 @@ static void test_version(void) {
   CHECK(strcmp(pvg_version(), PVG_VERSION) == 0);
   CHECK(PVG_VERSION_NUMBER == PVG_VERSION_MAJOR * 1000000 + PVG_VERSION_MINOR * 1000 + PVG_VERSION_PATCH);
   CHECK(pvg_status_text(PVG_OK) != NULL && strlen(pvg_status_text(PVG_INTERNAL)) > 0);
+  CHECK(strstr(pvg_status_text(PVG_BAD_ARGUMENT), "PVG_OPTIONS_INIT") != NULL);
+  CHECK(strstr(pvg_status_text(PVG_BAD_ARGUMENT), "format") != NULL);
   CHECK(strlen(pvg_status_text((pvg_status)3)) > 0);
 }
 

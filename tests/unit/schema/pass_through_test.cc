@@ -115,7 +115,7 @@ TEST(CheckPassThrough, UnknownFieldPointsAtTheKey) {
 
 TEST(CheckPassThrough, UnknownFieldHints) {
   EXPECT_EQ(only(check(R"({"name": "c", "limits": {}})", "Container")),
-            "warning unknown_field limits: unknown field; it is copied to the output unchanged (did you mean \"resources.limits\"?)");
+            "warning unknown_field limits: unknown field; it is copied to the output unchanged (move this field to resources.limits)");
   EXPECT_EQ(only(check(R"({"Name": "c"})", "LocalObjectReference")),
             "warning unknown_field Name: unknown field; it is copied to the output unchanged (did you mean \"name\"?)");
   EXPECT_EQ(only(check(R"({"qqqqqq": 1})", "LocalObjectReference")),
