@@ -32,8 +32,8 @@ fail() {
     printf '%s\n' "$@" | grep .
     exit 1
 }
-# Shortens output of the shell for the Job's log. Ledger metadata contains the ledger's password.
-excerpt() { sed -E '/^\s+(at |\.\.\. )/d; s/(password|base64).*/\1 [omitted]/I' | tail -n 10 | cut -c1-240; }
+# Shortens output of the shell for the Job's log. Ledger metadata contains the ledger's password, and the JVM prints the options that it picks up.
+excerpt() { sed -E '/^\s+(at |\.\.\. )/d; s/(password|passwd|pwd|secret|token|base64|picked up).*/\1 [omitted]/I' | tail -n 10 | cut -c1-240; }
 # Usage: query PARSER ARGUMENT...
 # Runs a shell command and writes the parser's output to /tmp/parsed. The parser fails for any result that it does not recognize.
 query() {

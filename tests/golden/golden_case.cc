@@ -6,6 +6,7 @@
 #include <sstream>
 #include <utility>
 
+#include "catalog/masked_diagnostics.h"
 #include "text/diagnostic_text.h"
 #include "value/json_writer.h"
 #include "value/reader.h"
@@ -155,7 +156,8 @@ std::string diagnostics_text(const Case& of, const Diagnostics& diagnostics, std
   sources = as_written(std::move(sources));
   SourceLines lines(sources);
   std::string out;
-  for (const Diagnostic& diagnostic : written.all()) out += diagnostic_text(diagnostic, lines);
+  const Diagnostics masked = masked_diagnostics(sources, written);
+  for (const Diagnostic& diagnostic : masked.all()) out += diagnostic_text(diagnostic, lines);
   return out;
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 
+#include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "io/files.h"
 #include "text/printable.h"
@@ -79,7 +80,8 @@ void Display::print_output(std::string_view text) {
   text = pvg::trim(text);
   if (text.empty()) return;
   clear();
-  for (const std::string_view line : pvg::split(text, '\n')) print_messages((is_live_ ? "        " : "    ") + pvg::printable(line) + "\n");
+  for (const std::string_view line : pvg::split(text, '\n'))
+    print_messages((is_live_ ? "        " : "    ") + pvg::printable(pvg::masked_message(line)) + "\n");
 }
 
 // The step and its detail take two lines. The cursor stays on the first, so that ^C does not move it.

@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "value/reader.h"
@@ -58,7 +59,7 @@ std::string Session::open() {
     // In a pod, kubectl needs no kubeconfig: it uses the pod's ServiceAccount and namespace.
     if (connection_.flags().empty() && !reply.errors.empty() && std::getenv("KUBERNETES_SERVICE_HOST") != nullptr)
       return "the in-cluster configuration";
-    print_messages(reply.errors);
+    print_messages(pvg::masked_message(reply.errors));
     throw Stopped(kCannotReadOrWrite,
                   reply.errors.empty()
                       ? *reply.failure

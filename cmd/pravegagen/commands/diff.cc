@@ -5,6 +5,7 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/secret_notice.h"
 #include "fleet/fleet_review.h"
 #include "io/connection.h"
 #include "io/files.h"
@@ -42,7 +43,10 @@ int run_diff(const Arguments& arguments) {
   pravegagen::State state = pravegagen::State::resources;
   if (const Failure failure = read_sides(arguments, options, old, now, state)) return io_failure(*failure);
   if (old.list.empty()) old.list.push_back({"<nothing>", ""});
-  return print_colored(pravegagen::diff(old.list, state, now.list, options), arguments);
+  const pravegagen::Result result = pravegagen::diff(old.list, state, now.list, options);
+  const int code = print_colored(result, arguments);
+  if (arguments.value("output") == "patch") note_secrets(result.output(), arguments);
+  return code;
 }
 
 }  // namespace
@@ -54,7 +58,7 @@ Command diff_command() {
           "Render the input and compare the manifests with a previous version of the input (--old) or with a live cluster "
           "(--from-cluster or --live).\n\n"
           "List items are matched by their Kubernetes merge keys, and quantities are compared by value. Defaults and fields added by "
-          "the API server are ignored. The data of Secret objects is hidden, except with '-o patch'.\n\n"
+          "the API server are ignored. Passwords and other secrets are masked, except with '-o patch'.\n\n"
           "You can also compare two directories of rendered manifests: pass both, without --old, --live or --from-cluster. kubectl diff "
           "uses this form when KUBECTL_EXTERNAL_DIFF runs pravegagen.\n\n"
           "Exit codes:\n"

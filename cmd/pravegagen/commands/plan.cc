@@ -5,6 +5,7 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/secret_notice.h"
 #include "fleet/fleet_review.h"
 #include "io/connection.h"
 #include "io/files.h"
@@ -36,7 +37,9 @@ int run_plan(const Arguments& arguments) {
   Inputs now;
   pravegagen::State state = pravegagen::State::resources;
   if (const Failure failure = read_both_inputs(arguments, options, old, now, state)) return io_failure(*failure);
-  const int code = print_result(pravegagen::plan(old.list, state, now.list, options), arguments);
+  const pravegagen::Result result = pravegagen::plan(old.list, state, now.list, options);
+  const int code = print_result(result, arguments);
+  note_secrets(result.output(), arguments);
   if (const std::string flags = pvg::join(Connection(arguments).flags(), " "); code == kSuccess && !flags.empty()) {
     print_note(arguments.value("output") == "script" ? "the script does not select this cluster; run it with KUBECTL_FLAGS='" + flags + "'"
                                                      : "if you run a command of this plan, add " + flags);

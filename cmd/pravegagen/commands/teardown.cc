@@ -3,6 +3,7 @@
 #include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/secret_notice.h"
 
 namespace cli {
 
@@ -21,8 +22,10 @@ int run_teardown(const Arguments& arguments) {
   }
   pravegagen::Options options = compile_options(arguments);
   options.format = format_of(arguments, "teardown");
-  return print_result(arguments, options, [delete_data](const auto& inputs, const pravegagen::Options& given) {
-    return pravegagen::teardown(inputs, delete_data, given);
+  return print_result(arguments, options, [&](const auto& inputs, const pravegagen::Options& given) {
+    pravegagen::Result result = pravegagen::teardown(inputs, delete_data, given);
+    note_secrets(result.output(), arguments);
+    return result;
   });
 }
 

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/secrets.h"
+
 namespace cli {
 
 namespace {
@@ -15,8 +17,8 @@ std::uint64_t number_of(const RecordedClaim& claim) { return std::hash<std::stri
 // `claim.what` is a stored key, so the message quotes it and does not make it part of a sentence.
 std::string collision_message(const RecordedClaim& claim, const std::string& other_place) {
   const auto message = [&](const std::string& subject, const std::string& consequence, const std::string& hint) {
-    return claim.place + ": error: the " + subject + " \"" + claim.what + "\" is also used at " + other_place + ", so " + consequence +
-           "\n    hint: " + hint + "\n";
+    return claim.place + ": error: the " + subject + " \"" + pvg::masked_message(claim.what) + "\" is also used at " + other_place +
+           ", so " + consequence + "\n    hint: " + hint + "\n";
   };
   if (claim.kind == "name") {
     return message("name", "one cluster would replace the other",

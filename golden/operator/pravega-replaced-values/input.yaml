@@ -13,4 +13,5 @@ spec:
     segmentStoreResources: {limits: {cpu: "2", memory: 4Gi}}
     segmentStoreJVMOptions: [-Xmx1g, "-XX:MaxDirectMemorySize=2g"]
     longtermStorage: {hdfs: {uri: "hdfs://nn:8020/", root: /x, replicationFactor: 5}}
-    options: {pravegaservice.cache.size.max: "1073741824", metrics.prefix: "my cluster", pravega.client.auth.token: c2VjcmV0}
+    options: {pravegaservice.cache.size.max: "1073741824", metrics.prefix: "my cluster",
+              pravega.client.auth.token: c2VjcmV0}

@@ -12,6 +12,7 @@
 
 #include "capi/actions.h"
 #include "capi/capi_result.h"
+#include "catalog/masked_diagnostics.h"
 #include "capi/request.h"
 #include "commands/commands.h"
 #include "commands/status.h"
@@ -67,6 +68,7 @@ pvg_status perform(Request &request, std::vector<pvg::Source> sources, std::vect
     made->compiled.diagnostics = pvg::as_written(made->sources, made->compiled.diagnostics);
     made->sources = pvg::as_written(std::move(made->sources));
   }
+  made->compiled.diagnostics = pvg::masked_diagnostics(made->sources, made->compiled.diagnostics);
   const bool failed = made->compiled.diagnostics.has_errors();
   if (failed) {
     made->compiled.objects.clear();

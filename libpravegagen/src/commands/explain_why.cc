@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/secrets.h"
 #include "commands/trial.h"
 #include "compare/object_difference.h"
 #include "model/delta.h"
@@ -265,7 +266,7 @@ void drop_names(std::vector<Cause>& written, bool has_others) {
 }
 
 struct Answer {
-  const Value& value;
+  Value value;
   std::vector<Cause> written;
   std::vector<Cause> unwritten;
   std::vector<const DeltaRow*> rows;
@@ -389,7 +390,9 @@ CompileResult explain_why(const std::vector<Source>& sources, const CompileOptio
              result.diagnostics);
     } else if (value != nullptr) {
       const Trials trials(sources, options, run, found->node->origin, question, *value);
-      Answer answer{*value, written_causes(trials), unwritten_causes(trials, run), {}};
+      const Value shown = SecretMasker().tree(found->tree);
+      const Value* masked = value_at(shown, question.path);
+      Answer answer{masked == nullptr ? Value(kSecretMask) : *masked, written_causes(trials), unwritten_causes(trials, run), {}};
       drop_names(answer.written, !answer.unwritten.empty());
       if (run.mode == Mode::hardened) {
         const std::string place = slashed(found->tree, question.path);

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/masked_diagnostics.h"
+
 namespace pvg {
 
 namespace {
@@ -70,7 +72,8 @@ Value result_of(const Diagnostic& diagnostic, const Handed& handed, const std::v
 
 Value::List function_results(const Diagnostics& diagnostics, const Handed& handed, const std::vector<Source>& sources) {
   Value::List out;
-  for (const Diagnostic& diagnostic : diagnostics.all()) out.push_back(result_of(diagnostic, handed, sources));
+  const Diagnostics masked = masked_diagnostics(sources, diagnostics);
+  for (const Diagnostic& diagnostic : masked.all()) out.push_back(result_of(diagnostic, handed, sources));
   return out;
 }
 

@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "catalog/masked_diagnostics.h"
+#include "catalog/secrets.h"
 #include "commands/finding_reports.h"
 #include "commands/graph.h"
 #include "commands/tree_text.h"
@@ -79,7 +81,7 @@ Value findings_value(const std::vector<change::Finding>& findings) {
     out.push_back(Value::map({{"verdict", change::verdict_text(finding.verdict)},
                               {"code", code_text(finding.code)},
                               {"object", finding.object},
-                              {"message", finding.message}}));
+                              {"message", masked_message(finding.message)}}));
   }
   return out;
 }
@@ -118,6 +120,14 @@ void add_rollout(const RolloutInput& input, FindingReports& reports, Stages& sta
   stages.expected = std::move(more.expected);
   stages.clusters = std::move(more.clusters);
   if (stages.blockers.empty()) stages.stages = std::move(more.stages);
+}
+
+// Blockers and notes quote addresses, which can contain credentials.
+void mask_sentences(Stages& stages) {
+  for (Blocker& blocker : stages.blockers) {
+    for (std::string* text : {&blocker.message, &blocker.hint}) *text = masked_message(*text);
+  }
+  for (std::string& note : stages.notes) note = masked_message(note);
 }
 
 void report_blockers(const Stages& stages, Diagnostics& diagnostics) {
@@ -199,7 +209,7 @@ std::string storage_outside(const PravegaResource& resource, const std::vector<C
   if (storage.s3) return bucket(*storage.s3);
   if (storage.gcp) return bucket(*storage.gcp);
   if (storage.azure) return "the Azure Blob container " + value_or_empty(storage.azure->container);
-  if (storage.hdfs) return value_or_empty(storage.hdfs->uri) + value_or_empty(storage.hdfs->root);
+  if (storage.hdfs) return masked_message(value_or_empty(storage.hdfs->uri)) + value_or_empty(storage.hdfs->root);
   if (storage.custom) return "the location set in spec.pravega.longtermStorage.custom";
   if (!storage.filesystem || !storage.filesystem->persistent_volume_claim) return {};
   const std::string_view claim = storage.filesystem->persistent_volume_claim->text_at("claimName");
@@ -252,7 +262,9 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   for (const BookiePool& pool : state.pools) explain_pool(pool, reports, plan);
   report_findings(plan.findings, old, reports, stages, diagnostics);
   if (state.ignored_error) {
-    stages.notes.push_back("The previous input does not pass validation (" + state.ignored_error->message +
+    Diagnostics ignored;
+    ignored.add(*state.ignored_error);
+    stages.notes.push_back("The previous input does not pass validation (" + masked_diagnostics(sources, ignored).all().front().message +
                            "). This plan assumes that the cluster runs it anyway. If it was rendered in another mode, pass --old-mode.");
   }
 
@@ -282,6 +294,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
   const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
   if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
+  mask_sentences(stages);
   plan.differences = std::move(input.differences);
 }
 
@@ -316,7 +329,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
     const auto accepts_lost_entries = [](const std::string& key) { return key.starts_with(code_text(Code::last_replica)); };
     const bool loses_data = std::ranges::count(plan.findings, change::Verdict::data_loss, &change::Finding::verdict) > 0 ||
                             (!options.replace.empty() && std::ranges::any_of(options.accepted, accepts_lost_entries));
-    result.output = page_of(now, {stages, plan.differences, result.diagnostics, sources, loses_data});
+    result.output = page_of(now, {stages, plan.differences, masked_diagnostics(sources, result.diagnostics), sources, loses_data});
   } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "compare/fixed_fields.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -14,7 +15,6 @@ namespace pvg {
 
 namespace {
 
-constexpr std::string_view kHidden = "(secret)";
 constexpr std::size_t kShort = 60;  // what fits beside another on a line
 
 // As YAML would have it, so that a text looks like one only where it must.
@@ -89,13 +89,21 @@ class PartDifference {
   std::vector<std::uint32_t> common_;
 };
 
+FieldChange masked_change(FieldChange field) {
+  SecretMasker masker;
+  field.before = masker.tree(field.before, field.secret);
+  if (field.kind == ChangeKind::changed) masker.mark_changes();
+  field.after = masker.tree(field.after, field.secret);
+  return field;
+}
+
 void append_change(std::string& out, const FieldChange& field, bool is_refused, std::string_view indent) {
   const std::string deeper = std::string(indent) + "    ";
   const char* mark = field.kind == ChangeKind::added ? "+ " : field.kind == ChangeKind::removed ? "- " : "~ ";
   out.append(indent).append(mark).append(field.path);
   if (is_refused) out += " (immutable field)";
   if (field.secret) {
-    out.append(": ").append(kHidden).append("\n");
+    out.append(": ").append(kSecretMask).append("\n");
     return;
   }
   const std::string before = field.kind == ChangeKind::added ? std::string() : short_text(field.before);
@@ -154,7 +162,8 @@ std::string object_title(const ComparedObject& object) {
 }
 
 void append_fields(std::string& out, const ObjectDifference& difference, std::string_view indent) {
-  for (const FieldChange& field : difference.fields) append_change(out, field, is_fixed(difference.object.kind, field.path), indent);
+  for (const FieldChange& field : difference.fields)
+    append_change(out, masked_change(field), is_fixed(difference.object.kind, field.path), indent);
 }
 
 std::string differences_text(const std::vector<ObjectDifference>& differences) {
@@ -179,8 +188,11 @@ Value differences_value(const std::vector<ObjectDifference>& differences) {
       for (const FieldChange& field : difference.fields) {
         Value entry = Value::map({{"change", change_text(field.kind)}, {"path", field.path}});
         if (is_fixed(difference.object.kind, field.path)) entry.set("immutable", true);
-        if (!field.secret && field.kind != ChangeKind::added) entry.set("before", field.before);
-        if (!field.secret && field.kind != ChangeKind::removed) entry.set("after", field.after);
+        if (!field.secret || difference.object.kind != "Secret") {
+          const FieldChange shown = masked_change(field);
+          if (field.kind != ChangeKind::added) entry.set("before", shown.before);
+          if (field.kind != ChangeKind::removed) entry.set("after", shown.after);
+        }
         fields.push_back(std::move(entry));
       }
       one.set("fields", Value(std::move(fields)));

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "compare/object_shapes.h"
 #include "graph/write_node.h"
 #include "text/field_path.h"
@@ -99,7 +100,7 @@ bool same_amount(const Value& before, const Value& after) {
 
 class Walk {
  public:
-  Walk(bool secret, ObjectDifference& out) : secret_(secret), out_(out) {}
+  explicit Walk(ObjectDifference& out) : out_(out) {}
 
   void compare(const Value& before, const Value& after, const FieldShape& shape, const TreePosition& place) {
     if (before == after) return;
@@ -114,8 +115,7 @@ class Walk {
 
  private:
   void add(ChangeKind kind, const TreePosition& place, Value before, Value after) {
-    const bool secret = secret_ && (place.pointer.starts_with("/data/") || place.pointer == "/data");
-    out_.fields.push_back({kind, place.path, place.pointer, std::move(before), std::move(after), secret});
+    out_.fields.push_back({kind, place.path, place.pointer, std::move(before), std::move(after), secret_});
   }
   void change(const Value& before, const Value& after, const TreePosition& place) { add(ChangeKind::changed, place, before, after); }
 
@@ -128,7 +128,9 @@ class Walk {
     for (const Member& member : after.members()) {
       if (before.find(member.key) == nullptr) names.insert(member.key);
     }
+    const bool is_inside_secret = secret_;
     for (const std::string_view name : names) {
+      secret_ = is_inside_secret || is_secret_member(before, name) || is_secret_member(after, name);
       const Value* left = before.find(name);
       const Value* right = after.find(name);
       if (left == nullptr) {
@@ -139,6 +141,7 @@ class Walk {
         compare(*left, *right, member_shape(shape, name), place.member(name));
       }
     }
+    secret_ = is_inside_secret;
   }
 
   void compare_lists(const Value& before, const Value& after, const FieldShape& shape, const TreePosition& place) {
@@ -214,7 +217,7 @@ class Walk {
     out_.places.insert(out_.places.begin() + static_cast<std::ptrdiff_t>(index), {std::move(pointer), *value});
   }
 
-  bool secret_;
+  bool secret_ = false;
   ObjectDifference& out_;
 };
 
@@ -281,7 +284,7 @@ ObjectDifference object_difference(const ComparedObject& before, const ComparedO
   ObjectDifference out{ChangeKind::changed, before, {}, {}};
   if (out.object.node == nullptr) out.object.node = after.node;
   const FieldShape root = object_shape(after.api_version, after.kind);
-  Walk(after.kind == "Secret" && after.api_version == "v1", out).compare(before.tree, after.tree, root, TreePosition());
+  Walk(out).compare(before.tree, after.tree, root, TreePosition());
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "catalog/secrets.h"
 #include "execution/conditions.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
@@ -35,7 +36,7 @@ Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::functi
   const Value& selector = at(owner, {"spec", "selector", "matchLabels"});
   if (selector.empty() || is_being_deleted(owner)) return {};
   if (is_condition_true(owner, "ReplicaFailure"))
-    return {concat({"FailedCreate: ", condition_of(owner, "ReplicaFailure").text_at("message")}), true};
+    return {concat({"FailedCreate: ", masked_message(condition_of(owner, "ReplicaFailure").text_at("message"))}), true};
   const std::vector<Value> pods = cluster.list({"v1", "Pod", target.namespace_}, selector);
   for (const Value& pod : pods) {
     if (const std::string problem = pod_problem(pod); !problem.empty()) return {concat({metadata_text(pod, "name"), ": ", problem})};
@@ -43,7 +44,7 @@ Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::functi
   // An Event outlives its cause, so it counts only while the controller has no other reason to omit a pod.
   if (std::ssize(pods) >= (target.kind == "Job" ? 1 : desired_replicas(owner)) || !std::ranges::all_of(pods, is_pod_ready)) return {};
   const std::vector<Value> failures = events(concat({"reason=FailedCreate,involvedObject.uid=", metadata_text(owner, "uid")}));
-  return failures.empty() ? Obstacle() : Obstacle{concat({"FailedCreate: ", failures.back().text_at("message")}), true};
+  return failures.empty() ? Obstacle() : Obstacle{concat({"FailedCreate: ", masked_message(failures.back().text_at("message"))}), true};
 }
 
 Stages waits_for_failed_pods(const std::vector<Task>& tasks, Cluster& cluster) {

@@ -4,10 +4,13 @@
 #include <string>
 #include <utility>
 
+#include "graph/images.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/server_settings.h"
+#include "resources/bookkeeper_image.h"
+#include "resources/version.h"
 
 namespace pvg {
 
@@ -114,9 +117,13 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
         "This bookie returned after its decommission. It cannot keep its volumes, because its cookie may be deleted already. If its pod is "
         "not ready, --replace renews it without draining the bookies above it.");
   if (has_pod) {
-    stage.notes.emplace_back(
-        "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before it "
-        "stops are under-replicated until the last Job has copied them.");
+    const ImageName image = parse_image(std::string(server_container(pod.set)->text_at("image")));
+    if (!is_apache_bookkeeper(image.repository, image.tag) || is_version_below(image.tag, "4.14.5")) {
+      stage.notes.emplace_back(
+          "BookKeeper before 4.14.5, as in pravega/bookkeeper, cannot be made read-only. Ledgers that such a bookie receives just before "
+          "it "
+          "stops are under-replicated until the last Job has copied them.");
+    }
     drain_and_stop(pod, std::move(remaining), live, actions);
   }
   const std::size_t stopped = actions.size();

@@ -12,7 +12,8 @@
 
 namespace pvg {
 
-inline constexpr std::string_view kExpansionNote = "The StorageClass of the PVCs must have allowVolumeExpansion: true.";
+inline constexpr std::string_view kExpansionNote =
+    "A volume expansion cannot be undone. The StorageClass of the PVCs must have allowVolumeExpansion: true.";
 
 // The title of a stage that changes a workload. The subject is the result of group_title.
 [[nodiscard]] std::string change_title(const std::string& subject, const WorkloadChange& what, bool is_stepwise);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "program/render_config_read.h"
 #include "value/reader.h"
 #include "value/value.h"
@@ -51,7 +52,7 @@ void move_inner_spans(Value& value, std::size_t by) {
 void report(const Setting& setting, std::string message, std::string hint, Diagnostics& diagnostics) {
   Diagnostic problem;
   problem.code = Code::bad_setting;
-  problem.message = "the setting '" + std::string(setting.text) + "' " + std::move(message);
+  problem.message = "the setting '" + SecretMasker().text(setting.text, TextKind::source) + "' " + std::move(message);
   problem.hint = std::move(hint);
   diagnostics.add(std::move(problem));
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "catalog/masked_diagnostics.h"
 #include "execution/writes.h"
 #include "model/checksum.h"
 #include "program/kinds.h"
@@ -57,7 +58,11 @@ void collect_inputs(GroupPass& pass) {
   pass.input_digest = checksum(specs);
 }
 
-std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one) {
+std::string diagnostic_text(const GroupPass& pass, const Diagnostic& diagnostic) {
+  Diagnostics single;
+  single.add(diagnostic);
+  single = masked_diagnostics(pass.sources, single);
+  const Diagnostic& one = single.all().front();
   return concat({one.location ? pass.sources[one.location->source].name + ": " : "", one.path.text(), one.path.empty() ? "" : ": ",
                  one.message, " [", code_text(one.code), "]", one.hint.empty() ? "" : ". Hint: ", one.hint});
 }

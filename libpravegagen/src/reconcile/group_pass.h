@@ -36,7 +36,7 @@ struct GroupPass {
 // The inputs are the resources, the ConfigMaps that they name, and the RenderConfig.
 void collect_inputs(GroupPass& pass);
 
-[[nodiscard]] std::string diagnostic_text(const GroupPass& pass, const Diagnostic& one);
+[[nodiscard]] std::string diagnostic_text(const GroupPass& pass, const Diagnostic& diagnostic);
 
 [[nodiscard]] Value event_about(const Value& resource, std::string_view type, std::string_view reason, std::string_view message);
 

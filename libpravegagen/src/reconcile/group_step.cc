@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
 #include "program/metadata.h"
@@ -118,7 +119,7 @@ NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
   if (is_paused && out.state != State::done) pause(pass, out);
   // These writes change the resources, so they cannot follow a write of the status.
   if (out.state == State::write && out.action.is_null()) return out;
-  const std::string_view failure = write_failure(pass);
+  const std::string failure = masked_message(write_failure(pass));
   if (out.state == State::write && !failure.empty()) {
     out.reason = "WriteFailed";
     out.message += concat({" failed: ", failure});

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
 #include "program/documents.h"
@@ -48,7 +49,7 @@ const Value* condition(const Value& root, std::string_view type) {
 bool is(const Value* condition, std::string_view status) { return condition != nullptr && condition->text_at("status") == status; }
 
 Trouble trouble_of(const Value& condition, Weight weight) {
-  return {weight, std::string(condition.text_at("reason")), std::string(condition.text_at("message"))};
+  return {weight, std::string(condition.text_at("reason")), masked_message(condition.text_at("message"))};
 }
 
 // "0.13.0" of "host:5000/pravega/pravega:0.13.0@sha256:…".
@@ -392,7 +393,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
 void observe_event(const Value& event, ObservedObject& object) {
   if (object.uid != text_at(event, "involvedObject.uid")) return;
   const std::string_view reason = event.text_at("reason");
-  const std::string message(event.text_at("message"));
+  const std::string message = masked_message(event.text_at("message"));
   if (object.awaited == Awaited::volume && (reason == "ProvisioningFailed" || reason == "FailedBinding" || reason == "VolumeMismatch")) {
     object.troubles = {{Weight::blocks, "Unbound", message}};
   } else if (object.awaited == Awaited::expansion && reason == "VolumeResizeFailed") {

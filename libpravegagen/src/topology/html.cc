@@ -21,7 +21,8 @@ th, td { text-align: left; vertical-align: top; padding: .4rem .8rem .4rem 0; } 
 thead th { color: var(--soft); font-size: .85rem; }
 .good { color: var(--zookeeper); } .fair { color: var(--bookie); } .bad { color: var(--red); font-weight: 600; }
 :root { --red: #c62828; } @media (prefers-color-scheme: dark) { :root { --red: #ff8a80; } }
-summary { cursor: pointer; } td ul { margin: .3rem 0; padding-left: 1.2rem; color: var(--soft); font-size: .9rem; } li { margin: .5rem 0; }
+summary { cursor: pointer; } td summary { white-space: nowrap; }
+td ul { margin: .3rem 0; padding-left: 1.2rem; color: var(--soft); font-size: .9rem; } li { margin: .5rem 0; }
 @media (max-width: 50rem) {
   body { font-size: 15px; } main { padding: .75rem; } h1 { font-size: 1.3rem; } h2 { margin-top: 1.25rem; }
   .diagram, .hover, thead { display: none; } .cards, table, caption, tbody, tr, th { display: block; } tr { padding: .5rem 0; border-color: var(--line); }

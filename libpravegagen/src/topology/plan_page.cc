@@ -70,6 +70,31 @@ std::string verdict_title(const Stages& stages) {
   return stages.stages.empty() ? "No changes are needed" : "The plan has " + counted_noun(stages.stages.size(), "stage");
 }
 
+// Names the PravegaClusters or, without any, the BookkeeperClusters or ZookeeperClusters.
+std::string cluster_heading(const Topology& topology) {
+  for (const Role role : {Role::controller, Role::bookie, Role::zookeeper}) {
+    std::string first;
+    std::size_t count = 0;
+    for (const Part& part : topology.parts) {
+      if (part.role == role && !part.workload.empty() && ++count == 1) first = escaped(part.name);
+    }
+    if (count > 0) return concat({first, count == 1 ? "" : " and " + counted_noun(count - 1, "other cluster"), ": "});
+  }
+  return {};
+}
+
+// A volume expansion disrupts nothing, so the risk of its stage does not show that it is permanent.
+std::string permanence_badge(const Stage& stage) {
+  const bool is_permanent =
+      stage.risk == Risk::none && std::ranges::any_of(stage.actions, [](const Action& action) {
+        const op::Manifests* manifests = action.manifests();
+        const auto is_claim = [](const Value& manifest) { return manifest.text_at("kind") == "PersistentVolumeClaim"; };
+        return action.is_irreversible &&
+               (manifests == nullptr ? action.object.kind == "PersistentVolumeClaim" : std::ranges::any_of(manifests->objects, is_claim));
+      });
+  return is_permanent ? " <span class=\"badge warning\">cannot be undone</span>" : "";
+}
+
 std::string changed_components(const Topology& topology) {
   std::string out;
   std::size_t count = 0;
@@ -102,7 +127,7 @@ std::string verdict_header(const ReviewedPlan& plan, const Topology& topology) {
   Risk risk = plan.accepts_data_loss ? Risk::data_loss : Risk::none;
   for (const Stage& stage : stages.stages) risk = std::max(risk, stage.risk);
   for (const Blocker& blocker : stages.blockers) risk = std::max(risk, blocker.risk);
-  std::string out = tagged("h1", verdict_title(stages));
+  std::string out = tagged("h1", cluster_heading(topology) + verdict_title(stages));
   if (!stages.blockers.empty()) {
     out += tagged("p", risk_badge(risk) + " No stage can run until every problem is resolved.");
   } else if (!stages.stages.empty() || plan.accepts_data_loss) {
@@ -164,7 +189,8 @@ std::string stage_rows(const std::vector<Stage>& stages) {
   std::string out;
   std::size_t number = 0;
   for (const Stage& stage : stages) {
-    const std::string title = tagged("strong", std::to_string(++number) + ". " + escaped(stage.title)) + " " + risk_badge(stage.risk);
+    const std::string title =
+        tagged("strong", std::to_string(++number) + ". " + escaped(stage.title)) + " " + risk_badge(stage.risk) + permanence_badge(stage);
     std::string row =
         tagged("details", tagged("summary", title) + action_list("Steps", stage.actions) +
                               action_list("Checks before the next stage", stage.gates) + action_list("Rollback", stage.rollback));

@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "catalog/secrets.h"
 #include "graph/claims.h"
 #include "kubernetes/encode.h"
 #include "resources/object_names.h"
@@ -200,7 +201,7 @@ class TopologyMaker {
   std::size_t outside(Role role, std::string title, const std::optional<std::string>& name) {
     const std::string& given = value_or_empty(name);
     const auto [place, is_new] = outside_.try_emplace({role, given}, topology_.parts.size());
-    if (is_new) topology_.parts.push_back({role, std::move(title), given, "", "", "", "", {}, {}, {}});
+    if (is_new) topology_.parts.push_back({role, std::move(title), masked_message(given), "", "", "", "", {}, {}, {}});
     return place->second;
   }
 

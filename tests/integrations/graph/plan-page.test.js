@@ -42,7 +42,7 @@ const plans = {
   accepted: {
     words: [...otherStorage, "--accept", "PVG1907=PravegaCluster/pravega-cluster"], header: /Highest risk: data loss/, marked: ["segmentStore"],
   },
-  empty: { words: change(), header: /^No changes are needed$/, marked: [] },
+  empty: { words: change(), header: /^streams\/pravega-cluster: No changes are needed$/, marked: [] },
 };
 
 for (const [name, { words, header, marked }] of Object.entries(plans)) {

@@ -1,0 +1,98 @@
+#include "cli/secret_notice.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "catalog/secrets.h"
+#include "cli/messages.h"
+#include "text/trim.h"
+#include "value/reader.h"
+
+namespace cli {
+
+namespace {
+
+// Reports mask these texts as a precaution: a script that reads a secret from a variable, /etc/passwd, and a URI without credentials.
+bool only_resembles_secret(const pvg::Value& value, std::string_view key) {
+  if (!value.is_string()) return false;
+  const std::string& text = value.string();
+  if (key == "passwd") return text.find(":x:") != std::string::npos;
+  if (text.starts_with("http://") || text.starts_with("https://")) return text.find_first_of("?@") == std::string::npos;
+  return (key == "command" || key == "args" || key.ends_with(".sh")) && text.find("\"$") != std::string::npos;
+}
+
+bool contains_secret(const pvg::Value& value, std::string_view key);
+
+// An operation on an environment variable has no name, but an earlier operation tests the name.
+bool patch_contains_secret(const pvg::Value& target) {
+  pvg::Value tested;
+  for (const pvg::Value& operation : items(at(target, "patch"))) {
+    const pvg::Value* value = operation.find("value");
+    if (value == nullptr) continue;
+    const std::string_view path = operation.text_at("path");
+    if (target.text_at("kind") == "Secret" && (path.starts_with("/data") || path.starts_with("/stringData"))) return true;
+    if (operation.text_at("op") == "test") tested.set(path, *value);
+    const std::size_t last = path.rfind('/') + 1;
+    pvg::Value parent = pvg::Value::map({{"name", tested.text_at(pvg::concat({path.substr(0, last), "name"}))}});
+    parent.set(path.substr(last), *value);
+    if (contains_secret(parent, {})) return true;
+  }
+  return false;
+}
+
+bool contains_secret(const pvg::Value& value, std::string_view key) {
+  if (key == "patches" && value.is_map()) return patch_contains_secret(value);
+  if (value.is_string()) return !only_resembles_secret(value, key) && !find_secrets(value.string(), pvg::TextKind::value).empty();
+  for (const pvg::Member& member : members(value)) {
+    if (member.value.empty() || only_resembles_secret(member.value, member.key)) continue;
+    if (is_secret_member(value, member.key) || contains_secret(member.value, member.key)) return true;
+  }
+  return std::ranges::any_of(items(value), [&](const pvg::Value& item) { return contains_secret(item, key); });
+}
+
+bool documents_contain_secret(std::string text) {
+  std::vector<pvg::Document> documents;
+  pvg::Diagnostics problems;
+  pvg::read_documents({{}, std::move(text)}, 0, documents, problems);
+  return problems.has_errors() || std::ranges::any_of(documents, [](const pvg::Document& one) { return contains_secret(one.root, {}); });
+}
+
+// A plan can be very large, so the manifests are parsed one action at a time. They are in a here-document or under the key "manifests".
+bool plan_contains_secret(std::string_view rest) {
+  const auto next_line = [&] {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    return line;
+  };
+  while (!rest.empty()) {
+    const std::string_view line = next_line();
+    const bool is_json = line.ends_with(" \"manifests\": [");
+    const std::size_t here = line.find("<<'END_OF_MANIFESTS");
+    if (!is_json && here == std::string_view::npos && !line.ends_with(" manifests:")) continue;
+    const std::size_t indent = line.find_first_not_of(' ');
+    std::string text;
+    while (!rest.empty()) {
+      const std::size_t first = std::min(rest.find_first_not_of(' '), rest.size() - 1);
+      const bool is_end = here == std::string_view::npos ? rest[first] != '\n' && (rest[first] != '-' || first < indent)
+                                                         : rest.substr(first).starts_with("END_OF_MANIFESTS");
+      if (first <= indent && is_end) break;
+      text.append(next_line()).append("\n");
+    }
+    if (documents_contain_secret(is_json ? "{\"items\": [" + text + "]}" : text)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+void note_secrets(std::string_view output, const Arguments& arguments) {
+  const std::string format(arguments.value("output", "text"));
+  if (format == "text" || format == "html") return;
+  if (!(format == "patch" ? documents_contain_secret(std::string(output)) : plan_contains_secret(output))) return;
+  print_note(pvg::concat({"this output contains secret values, so protect it like a Secret; for a review, use '-o text'",
+                          format == "workflow" ? ". Anyone who can read the Workflow in the cluster can read these values" : ""}));
+}
+
+}  // namespace cli
