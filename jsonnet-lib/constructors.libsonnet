@@ -23,6 +23,20 @@
     withExternalAccessType(value):: { spec+: { externalAccess+: { type: value } } },
     // DNS domain for the external Services.
     withExternalAccessDomainName(value):: { spec+: { externalAccess+: { domainName: value } } },
+    // Fixed node ports for the external Services.
+    withExternalAccessNodePorts(value):: { spec+: { externalAccess+: { nodePorts: value } } },
+    withExternalAccessNodePortsMixin(value):: { spec+: { externalAccess+: { nodePorts+: value } } },
+    // `nodePort` for the controllers' port 9090, to which clients connect.
+    withExternalAccessNodePortsGrpc(value):: { spec+: { externalAccess+: { nodePorts+: { grpc: value } } } },
+    // `nodePort` for the controllers' REST port, 10080.
+    withExternalAccessNodePortsRest(value):: { spec+: { externalAccess+: { nodePorts+: { rest: value } } } },
+    // `nodePort` of segment store 0.
+    withExternalAccessNodePortsSegmentStore(value):: { spec+: { externalAccess+: { nodePorts+: { segmentStore: value } } } },
+    // Client addresses that the load balancers accept, in CIDR notation.
+    withExternalAccessLoadBalancerSourceRanges(value):: { spec+: { externalAccess+: { loadBalancerSourceRanges: value } } },
+    withExternalAccessLoadBalancerSourceRangesMixin(value):: { spec+: { externalAccess+: { loadBalancerSourceRanges+: value } } },
+    // Load balancer implementation for the Services of type `LoadBalancer`, such as `service.k8s.aws/nlb`.
+    withExternalAccessLoadBalancerClass(value):: { spec+: { externalAccess+: { loadBalancerClass: value } } },
     // TLS certificates for the controllers and segment stores.
     withTls(value):: { spec+: { tls: value } },
     withTlsMixin(value):: { spec+: { tls+: value } },
@@ -35,6 +49,15 @@
     withTlsStaticSegmentStoreSecret(value):: { spec+: { tls+: { static+: { segmentStoreSecret: value } } } },
     // Name of a Secret with additional CA certificates, for example for an ECS object store with a private CA.
     withTlsStaticCaBundle(value):: { spec+: { tls+: { static+: { caBundle: value } } } },
+    // Additional DNS names under which clients reach the servers, for example through a gateway.
+    withTlsDnsNames(value):: { spec+: { tls+: { dnsNames: value } } },
+    withTlsDnsNamesMixin(value):: { spec+: { tls+: { dnsNames+: value } } },
+    // Additional DNS names in the controllers' Certificate.
+    withTlsDnsNamesController(value):: { spec+: { tls+: { dnsNames+: { controller: value } } } },
+    withTlsDnsNamesControllerMixin(value):: { spec+: { tls+: { dnsNames+: { controller+: value } } } },
+    // Additional DNS names in the segment stores' Certificate, such as `*.streams.example.com`.
+    withTlsDnsNamesSegmentStore(value):: { spec+: { tls+: { dnsNames+: { segmentStore: value } } } },
+    withTlsDnsNamesSegmentStoreMixin(value):: { spec+: { tls+: { dnsNames+: { segmentStore+: value } } } },
     // Authentication and authorization of Pravega clients.
     withAuthentication(value):: { spec+: { authentication: value } },
     withAuthenticationMixin(value):: { spec+: { authentication+: value } },
@@ -335,6 +358,8 @@
     // Container images that install controller plugins.
     withPluginsImages(value):: { spec+: { pravega+: { plugins+: { images: value } } } },
     withPluginsImagesMixin(value):: { spec+: { pravega+: { plugins+: { images+: value } } } },
+    // Also installs the plugins from `plugins.images` and `authImplementations` in the segment stores.
+    withPluginsSegmentStores(value):: { spec+: { pravega+: { plugins+: { segmentStores: value } } } },
     // Enables metrics for the controllers and segment stores.
     withMetrics(value):: { spec+: { pravega+: { metrics: value } } },
     withMetricsMixin(value):: { spec+: { pravega+: { metrics+: value } } },
@@ -807,6 +832,12 @@
     // Addresses of the Kubernetes API server, in CIDR notation.
     withNetworkPolicyApiServer(value):: { spec+: { networkPolicy+: { apiServer: value } } },
     withNetworkPolicyApiServerMixin(value):: { spec+: { networkPolicy+: { apiServer+: value } } },
+    // Clients that can connect to the controllers and segment stores, written like the `from` list of an ingress rule.
+    withNetworkPolicyClients(value):: { spec+: { networkPolicy+: { clients: value } } },
+    withNetworkPolicyClientsMixin(value):: { spec+: { networkPolicy+: { clients+: value } } },
+    // Clients that can connect to the metrics ports, written like the `from` list of an ingress rule.
+    withNetworkPolicyMetrics(value):: { spec+: { networkPolicy+: { metrics: value } } },
+    withNetworkPolicyMetricsMixin(value):: { spec+: { networkPolicy+: { metrics+: value } } },
     // Selects the monitoring objects to generate: PodMonitors, Prometheus alerts and a Grafana dashboard.
     withMonitoring(value):: { spec+: { monitoring: value } },
     withMonitoringMixin(value):: { spec+: { monitoring+: value } },

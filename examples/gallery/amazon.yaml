@@ -1,7 +1,15 @@
 # Amazon EKS with S3 long-term storage, gp3 volumes, and one Network Load Balancer for the controllers and for each segment
 # store. Requires the AWS Load Balancer Controller, ExternalDNS, a StorageClass named `gp3`, the bucket, and a Secret `s3` with
 # ACCESS_KEY_ID and SECRET_KEY. The load balancers are internal. Enable authentication and TLS before you change their scheme
-# to internet-facing. Expected warning: PVG1515, about the cost of load balancers.
+# to internet-facing.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  lint:
+    waivers:
+    - {check: PVG1515, reason: each segment store needs its own load balancer}
+    - {check: L18, reason: the load balancers are internal and accept only the VPC}
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
@@ -23,7 +31,7 @@ apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
 metadata: {name: pravega, namespace: streams}
 spec:
-  externalAccess: {enabled: true, type: LoadBalancer, domainName: streams.example.com}
+  externalAccess: {enabled: true, type: LoadBalancer, domainName: streams.example.com, loadBalancerSourceRanges: [10.0.0.0/8]}   # The range of the VPC.
   pravega:
     segmentStoreReplicas: 4
     controllerSvcAnnotations: &balancer

@@ -1,5 +1,13 @@
-# External clients connect through NodePort Services, without load balancers. Expected warning: PVG1515, because every node
-# needs an ExternalIP address.
+# External clients connect through NodePort Services, without load balancers. Every node needs an ExternalIP address.
+# Authentication is off, so restrict the ports 30080, 30090 and 30100 to 30102 with a firewall.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  lint:
+    waivers:
+    - {check: PVG1515, reason: every node has an ExternalIP address}
+    - {check: L18, reason: a firewall admits only trusted clients to the node ports}
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
@@ -16,7 +24,7 @@ apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
 metadata: {name: pravega, namespace: streams}
 spec:
-  externalAccess: {enabled: true, type: NodePort}
+  externalAccess: {enabled: true, type: NodePort, nodePorts: {grpc: 30090, rest: 30080, segmentStore: 30100}}
   pravega:
     segmentStoreReplicas: 3
     longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: long-term-storage}}}

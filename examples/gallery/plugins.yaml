@@ -1,5 +1,10 @@
 # A custom auth plugin. An init container copies the plugin's JAR files from its image to the controller's class path. Replace
-# the image with your own, which must contain /bin/sh and cp. Requires the same Secrets as users.yaml.
+# the image with your own, which must contain /bin/sh and cp; docs/plugins.md has an example. Requires the same Secrets as users.yaml.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  networkPolicy: {enabled: true}   # Authentication does not protect ZooKeeper and the bookies.
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
@@ -21,7 +26,7 @@ spec:
   pravega:
     authImplementations:
       authHandlers:
-      - {image: "registry.example.com/ldap-auth:1.0", source: /plugins/*.jar}
+      - {image: "registry.example.com/token-plugin:1.0", source: /plugins/*.jar}
     segmentStoreReplicas: 3
     longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: long-term-storage}}}
     options:

@@ -1,6 +1,11 @@
 # Password authentication with TLS. Create the Secrets first, as docs/secrets.md describes. `users` contains the password file.
 # `controller-token` and `segment-store-token` contain the same token signing key, and `segment-store-token` also contains the
 # credentials that the components use with each other. `controller-tls` and `segment-store-tls` contain the certificates.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  networkPolicy: {enabled: true}   # Authentication does not protect ZooKeeper and the bookies.
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}

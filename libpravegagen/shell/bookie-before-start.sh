@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # The BK_ variables come from the ConfigMap.
 set -e
+export JMXLOCALONLY=${JMXLOCALONLY:-true}
 cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
 IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
 IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"

@@ -2,6 +2,11 @@
 if [[ $0 == *zookeeperStart.sh ]]; then
     # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
     export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError__OPTIONS__ $SERVER_JVMFLAGS"
+    # With skipACL, anyone who reaches the AdminServer could download or replace all data. zoo.cfg overrides these options.
+    for option in -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false; do
+        [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"${option%false}"* ]] || SERVER_JVMFLAGS="$option $SERVER_JVMFLAGS"
+    done
+    export JMXLOCALONLY=${JMXLOCALONLY:-true}
     # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
     if [[ -f /data/conf/zoo.cfg ]]; then
         old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)

@@ -67,8 +67,8 @@ test_wasm() {
   local module size
   module=$(scripts/wasm)
   size=$(gzip -9 --stdout "$module" | wc -c)
-  echo "The module has $size bytes compressed; the limit is 1250000."
-  ((size <= 1250000))
+  echo "The module has $size bytes compressed; the limit is 1300000."
+  ((size <= 1300000))
   cmp --quiet -- "$module" go/pravegagen.wasm || test_javascript "$module"
   cd -- "$root"
   if ! cmp --quiet -- "${module%/*}/pravegagen-cli.wasm" bindings/pravegagen-cli.wasm; then

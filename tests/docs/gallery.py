@@ -1,8 +1,5 @@
-"""gallery.py PRAVEGAGEN: every deployment of examples/gallery renders, warns of what its first lines name and of nothing else, and is in
-the list."""
-import json
+"""gallery.py PRAVEGAGEN: every file of examples/gallery passes `validate --strict` and `lint`, and is in the list."""
 import pathlib
-import re
 import subprocess
 import sys
 
@@ -10,13 +7,10 @@ GALLERY = pathlib.Path(__file__).resolve().parent.parent.parent / "examples" / "
 
 
 def problems_of(command, file, listed):
-    checked = subprocess.run([command, "validate", "-o", "json", str(file)], stdout=subprocess.PIPE, text=True, check=False)
-    found = {one["code"] for one in json.loads(checked.stdout)["diagnostics"]}
-    told = set(re.findall(r"PVG\d{4}", "".join(line for line in file.read_text().splitlines(True) if line.startswith("#"))))
-    if checked.returncode != 0:
-        yield f"is not valid: {sorted(found)}"
-    if found != told:
-        yield f"warns of {sorted(found)} and tells of {sorted(told)}"
+    for action in ("validate", "lint"):
+        checked = subprocess.run([command, action, "--strict", str(file)], capture_output=True, text=True, check=False)
+        if checked.returncode != 0:
+            yield f"fails {action}:\n{checked.stdout}{checked.stderr}"
     if f"({file.name})" not in listed:
         yield "is not in README.md"
 

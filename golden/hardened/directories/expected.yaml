@@ -85,6 +85,11 @@ data:
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
+        # With skipACL, anyone who reaches the AdminServer could download or replace all data. zoo.cfg overrides these options.
+        for option in -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false; do
+            [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"${option%false}"* ]] || SERVER_JVMFLAGS="$option $SERVER_JVMFLAGS"
+        done
+        export JMXLOCALONLY=${JMXLOCALONLY:-true}
         # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
         if [[ -f /data/conf/zoo.cfg ]]; then
             old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
@@ -884,6 +889,7 @@ spec:
         - "-c"
         - |
           set -e
+          export JMXLOCALONLY=${JMXLOCALONLY:-true}
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"

@@ -37,6 +37,11 @@ data:
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
+        # With skipACL, anyone who reaches the AdminServer could download or replace all data. zoo.cfg overrides these options.
+        for option in -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false; do
+            [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"${option%false}"* ]] || SERVER_JVMFLAGS="$option $SERVER_JVMFLAGS"
+        done
+        export JMXLOCALONLY=${JMXLOCALONLY:-true}
         # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
         if [[ -f /data/conf/zoo.cfg ]]; then
             old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
@@ -562,32 +567,11 @@ spec:
               printf '%s' "$1" | sed -e 's/[\\"]/\\&/g' -e '$!s/$/\\n/' | tr -d '\n'
           }
           {
-              printf '"-D%s=%s"\n' zookeeper.ssl.keyStore.password "$(escaped "$SECRET_0")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.trustStore.password "$(escaped "$SECRET_1")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.keyStore.password "$(escaped "$SECRET_2")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.trustStore.password "$(escaped "$SECRET_3")"
+              printf '"-D%s=%s"\n' zookeeper.ssl.keyStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.trustStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.keyStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.trustStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
           } >/etc/pravega-secrets/jvm.args
-        env:
-        - name: SECRET_0
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_1
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_2
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_3
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
         image: mirror.example.com/apache/zookeeper:3.9-jre-17
         imagePullPolicy: IfNotPresent
         name: secrets
@@ -642,6 +626,8 @@ spec:
             path: keystore.jks
           - key: truststore.jks
             path: truststore.jks
+          - key: password
+            path: password
           secretName: zk-tls
   updateStrategy:
     type: RollingUpdate

@@ -12,8 +12,8 @@
 
 #include "capi/actions.h"
 #include "capi/capi_result.h"
-#include "catalog/masked_diagnostics.h"
 #include "capi/request.h"
+#include "catalog/masked_diagnostics.h"
 #include "commands/commands.h"
 #include "commands/status.h"
 #include "pravegagen/pravegagen.h"

@@ -14,7 +14,8 @@ namespace {
 // Connections come from the rules that network policies are made of, whether these are rendered or not.
 topology::Topology topology_of(Run& run, const Stacks& stacks) {
   resolve_network(run.program, run.links, run.platform, run.model);
-  return topology::topology_of({run.program, run.links, run.model, run.graph, stacks});
+  const bool has_listed_clients = run.mode == Mode::hardened && run.platform.network_policies && run.platform.client_peers;
+  return topology::topology_of({run.program, run.links, run.model, run.graph, stacks, has_listed_clients});
 }
 
 }  // namespace

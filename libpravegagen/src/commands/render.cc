@@ -9,6 +9,7 @@
 #include "definitions/crd.h"
 #include "definitions/explain.h"
 #include "definitions/schema.h"
+#include "effective/access_lint.h"
 #include "graph/image_upkeep.h"
 #include "graph/images.h"
 #include "graph/lint_text.h"
@@ -254,6 +255,7 @@ CompileResult lint_objects(const std::vector<Source>& sources, const CompileOpti
   const std::vector<Value> objects = trees_of(run.graph);
   std::vector<LintFinding> found = lint(objects, run.platform.pod_security, run.platform.kubernetes.minor);
   for (LintFinding& finding : lint_for_tool(objects, run.platform.tool)) found.push_back(std::move(finding));
+  for (LintFinding& finding : effective::lint_access(objects)) found.push_back(std::move(finding));
   found = waived(std::move(found), run.config, result.diagnostics);
   conclude(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;

@@ -14,6 +14,8 @@
 #include "compare/workload_change.h"
 #include "program/documents.h"
 #include "resolve/hardened_pravega.h"
+#include "resources/object_names.h"
+#include "resources/spec_access.h"
 #include "schema/value_text.h"
 #include "status/cluster_status_text.h"
 #include "status/server_report.h"
@@ -217,10 +219,17 @@ std::vector<Value> stream_check_jobs(const Run& run) {
   for (const PravegaResource& resource : run.program.pravega) {
     const auto with_role = [&](Role role) { return of_controllers.at({resource.document, role}); };
     const PravegaAuthentication authentication = resource.spec.authentication.value_or(PravegaAuthentication());
-    std::string credentials;
-    if (authentication.enabled.value_or(false)) credentials = authentication.segment_store_token_secret.value_or(resource.name + "-client");
-    jobs.push_back(stream_check_job({resource.name, with_role(Role::workload), with_role(Role::service),
-                                     hardened::controller_has_tls(resource.spec), std::move(credentials), run.platform.job_metadata}));
+    StreamCheck check{resource.name, with_role(Role::workload), with_role(Role::service), hardened::controller_has_tls(resource.spec),
+                      run.platform.job_metadata};
+    if (authentication.enabled.value_or(false)) {
+      const PravegaSpec& pravega = value_or_empty(resource.spec.pravega);
+      const bool has_inline_token = !option(value_or_empty(pravega.options), "pravega.client.auth.token").value_or("").empty();
+      check.credentials = authentication.segment_store_token_secret.value_or(resource.name + "-client");
+      if (has_inline_token && run.mode == Mode::hardened) check.inline_secret = names::inline_secrets(resource.name);
+      check.config_map = names::segment_store_config(resource.name);
+      check.has_plugin = hardened::has_segment_store_plugins(pravega);
+    }
+    jobs.push_back(stream_check_job(check));
   }
   return jobs;
 }

@@ -11,6 +11,7 @@ const std::vector<FixedField>& fixed_fields() {
       {"StatefulSet", {"spec", "podManagementPolicy"}, NewValue::recreate_alone},
       {"Deployment", {"spec", "selector"}, NewValue::recreate},
       {"Service", {"spec", "clusterIP"}, NewValue::recreate},
+      {"Service", {"spec", "loadBalancerClass"}, NewValue::recreate},
       {"Job", {"spec", "template"}, NewValue::recreate},
       {"PersistentVolume", {"spec", "nfs"}, NewValue::never},
       {"RoleBinding", {"roleRef"}, NewValue::recreate},

@@ -8,27 +8,6 @@ namespace {
 
 constexpr std::string_view kGrpcPortName = "grpc";
 
-// pravega-operator controllers/pravega_controller.go makeControllerPodSpec: one init container a plugin, and the volume they
-// fill mounted in the controller.
-void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& controller) {
-  Value settings;
-  if (!plugins.size_limit.empty()) settings.set("sizeLimit", plugins.size_limit);
-  pod.volumes.emplace_back(kube::Volume{plugins.volume, kube::EmptyDirSource{std::move(settings)}});
-  controller.volume_mounts.emplace_back(build::mount(plugins.volume, plugins.mount_path));
-  if (!plugins.also_mounted_at.empty()) {
-    controller.volume_mounts.emplace_back(build::mount(plugins.volume, plugins.also_mounted_at));
-  }
-  for (const PluginCopy& copy : plugins.copies) {
-    kube::Container container = build::plain_container(copy.container, workload, copy.command, plugins.resources);
-    container.image = copy.image;
-    container.image_pull_policy = plugins.pull_policy;
-    container.args = copy.args;
-    container.security_context = plugins.security_context;  // pravega-operator sets none.
-    container.volume_mounts.emplace_back(build::mount(plugins.volume, copy.mount_path));
-    pod.init_containers.emplace_back(std::move(container));
-  }
-}
-
 kube::PodTemplate controller_pod(const ControllerModel& model) {
   kube::PodTemplate pod = build::pod(model.workload);
   kube::Container container = build::container(names::kControllerContainer, model.workload);
@@ -41,7 +20,7 @@ kube::PodTemplate controller_pod(const ControllerModel& model) {
   build::add_secret_properties(model.workload, pod.spec, container);
   build::mount_scratch(model.workload, pod.spec, container);
   for (const TextVolume& volume : model.text_volumes) pod.spec.volumes.emplace_back(build::volume(volume));
-  if (model.plugins) add_plugins(*model.plugins, model.workload, pod.spec, container);
+  if (model.plugins) build::add_plugins(*model.plugins, model.workload, pod.spec, container);
   build::mount_secrets(model.secrets, pod.spec, container);
   if (!model.influx_db_mount_path.empty()) {
     container.env.emplace_back(build::text_env("INFLUX_DB_SECRET_MOUNT_PATH", model.influx_db_mount_path));
@@ -85,6 +64,9 @@ kube::Service external_service(const ExternalServiceModel& external, const Contr
   out.metadata.annotations = external.annotations;
   out.type = external.type;
   out.external_traffic_policy = external.traffic_policy;
+  out.load_balancer_class = external.load_balancer_class;
+  out.load_balancer_source_ranges = external.source_ranges;
+  for (kube::ServicePort& port : out.ports) port.node_port = port.name == kGrpcPortName ? external.node_port : external.rest_node_port;
   return out;
 }
 

@@ -16,6 +16,7 @@ Value peer(const NetworkPeerModel& model) {
     out.set("namespaceSelector", Value::map({{"matchLabels", Value::map({{"kubernetes.io/metadata.name", model.namespace_}})}}));
   }
   if (!model.pods.empty()) out.set("podSelector", placement::label_selector(model.pods));
+  if (out.empty()) out.set("podSelector", Value(Value::Map()));
   return out;
 }
 

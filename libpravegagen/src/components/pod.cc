@@ -70,6 +70,7 @@ void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, ku
   kube::Container writer = plain_container(model.container, workload, kube::shell(model.script), model.resources);
   for (std::size_t i = 0; i < model.properties.size(); ++i) {
     const SecretProperty& property = model.properties[i];
+    if (property.secret.empty()) continue;
     const bool has_lines = !property.line.key.empty();
     writer.env.emplace_back(secret_env("SECRET_" + std::to_string(i), property.secret, property.key, has_lines));
     if (has_lines) writer.env.emplace_back(secret_env("LINES_" + std::to_string(i), property.secret, property.line.key, true));
@@ -81,6 +82,25 @@ void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, ku
   mounted.read_only = true;
   container.volume_mounts.emplace_back(std::move(mounted));
   container.env.emplace_back(text_env("JDK_JAVA_OPTIONS", "@" + model.file));
+}
+
+void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& server) {
+  Value settings;
+  if (!plugins.size_limit.empty()) settings.set("sizeLimit", plugins.size_limit);
+  pod.volumes.emplace_back(kube::Volume{plugins.volume, kube::EmptyDirSource{std::move(settings)}});
+  server.volume_mounts.emplace_back(mount(plugins.volume, plugins.mount_path));
+  if (!plugins.also_mounted_at.empty()) {
+    server.volume_mounts.emplace_back(mount(plugins.volume, plugins.also_mounted_at));
+  }
+  for (const PluginCopy& copy : plugins.copies) {
+    kube::Container container = plain_container(copy.container, workload, copy.command, plugins.resources);
+    container.image = copy.image;
+    container.image_pull_policy = plugins.pull_policy;
+    container.args = copy.args;
+    container.security_context = plugins.security_context;  // pravega-operator sets none.
+    container.volume_mounts.emplace_back(mount(plugins.volume, copy.mount_path));
+    pod.init_containers.emplace_back(std::move(container));
+  }
 }
 
 Value container_ports(std::initializer_list<std::pair<std::string_view, std::int32_t>> ports) {
@@ -127,7 +147,9 @@ kube::Service external_service(const ExternalServiceModel& model, std::string_vi
   service.type = model.type;
   service.external_traffic_policy = model.traffic_policy;
   service.load_balancer_ip = model.load_balancer_ip;
-  service.ports.push_back({std::string(port_name), model.port, "TCP", model.target_port});
+  service.load_balancer_class = model.load_balancer_class;
+  service.load_balancer_source_ranges = model.source_ranges;
+  service.ports.push_back({std::string(port_name), model.port, "TCP", model.target_port, model.node_port});
   service.selector = labels::one_pod(model.pod_name);
   return service;
 }

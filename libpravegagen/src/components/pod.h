@@ -55,6 +55,9 @@ void mount_secrets(const std::vector<SecretMount>& secrets, kube::PodSpec& pod, 
 // The init container that writes the argument file, the file's volume, and the variable that names it to the JVM.
 void add_secret_properties(const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& container);
 
+// Adds one init container for each plugin, and mounts the volume that they fill. This mirrors makeControllerPodSpec of pravega-operator.
+void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& server);
+
 // The workload's emptyDirs, in the pod and in its own container.
 void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& container);
 

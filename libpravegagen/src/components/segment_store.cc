@@ -36,6 +36,7 @@ kube::PodTemplate segment_store_pod(const SegmentStoreModel& model) {
   build::mount_scratch(model.workload, pod.spec, container);
   for (const TextVolume& volume : model.text_volumes) pod.spec.volumes.emplace_back(build::volume(volume));
   build::append_user(pod.spec.volumes, user.extra_volumes);
+  if (model.plugins) build::add_plugins(*model.plugins, model.workload, pod.spec, container);
   build::mount_secrets(model.secrets_before_storage, pod.spec, container);
   if (model.storage_claim) {
     container.volume_mounts.emplace_back(build::mount(names::kStorageVolume, kStorageMountPath));

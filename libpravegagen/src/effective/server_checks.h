@@ -44,6 +44,10 @@ void check_jvm(const CheckedServer& server);
 // Checks the data directories, the network namespace and the variables of the start scripts (pod_rules.cc).
 void check_pod(const CheckedServer& server);
 
+// These check a segment store (connection_rules.cc). `certificate` is its generated Certificate, or null.
+void check_published_address(const CheckedServer& server, const Value& certificate, bool has_policy);
+void check_credentials_plugin(const CheckedServer& server);
+
 // These check that the files of a server fit on its volumes (capacity_rules.cc).
 void check_capacity(const RunFacts& run, const Document& bookkeeper, const Capacity& capacity);
 void check_zookeeper_capacity(const CheckedServer& server);

@@ -85,6 +85,8 @@ class RenderedServers {
       const kube::ObjectMeta& meta = kube::metadata(node.object);
       if (kind == "ConfigMap" || kind == "Secret") sources_.emplace(Key(meta.name, kind, meta.namespace_), &node);
       if (node.role == Role::workload && (kind == "StatefulSet" || kind == "Deployment")) workloads_.emplace(node.origin, &node);
+      if (node.role == Role::certificate && node.component == Component::segment_store) certificates_.emplace(node.origin, &node);
+      has_policies_ = has_policies_ || node.role == Role::network_policy;
     }
   }
 
@@ -107,6 +109,13 @@ class RenderedServers {
     if (config && config->component == Component::segment_store) writers_.emplace(workload.origin, ledger_writers(*config));
     return config;
   }
+
+  [[nodiscard]] Value segment_store_certificate(const Document* resource) {
+    const auto found = certificates_.find(resource);
+    return found == certificates_.end() ? Value() : tree(*found->second);
+  }
+
+  [[nodiscard]] bool has_policies() const { return has_policies_; }
 
   // Whether config_of() has read the bookies or segment stores of this resource.
   [[nodiscard]] bool has_read(const Document* resource) const { return disks_.contains(resource) || writers_.contains(resource); }
@@ -133,6 +142,8 @@ class RenderedServers {
 
   std::map<Key, const Node*> sources_;
   std::multimap<const Document*, const Node*> workloads_;
+  std::multimap<const Document*, const Node*> certificates_;
+  bool has_policies_ = false;
   std::list<Value> trees_;
   std::map<const Document*, BookieDisks> disks_;
   std::map<const Document*, LedgerWriters> writers_;
@@ -287,6 +298,10 @@ class ServerRules {
       check_jvm(server);
       check_pod(server);
       check_zookeeper_capacity(server);
+      if (config->component == Component::segment_store) {
+        check_published_address(server, servers_.segment_store_certificate(&resource), servers_.has_policies());
+        check_credentials_plugin(server);
+      }
       for (const auto& [setting, cause] : properties) {
         if (!cause || cause.route == Cause::Route::option || cause.route == Cause::Route::field || !setting->reference.empty()) continue;
         indirect_.push_back({setting->spelling, setting->value, cause, setting->secret});

@@ -32,6 +32,8 @@ constexpr LintCheck kChecks[] = {
     {"L15", "anti-affinity", "the pods of a StatefulSet are not required to run on different nodes"},
     {"L16", "service-links", "a pod gets environment variables for every Service in its namespace"},
     {"L17", "deployment-tool", "the deployment tool would reject or modify an object"},
+    {"L18", "external-authentication", "Pravega is exposed outside the Kubernetes cluster without authentication"},
+    {"L19", "network-policy", "Pravega requires authentication, but no NetworkPolicy protects ZooKeeper and the bookies"},
 };
 
 std::string_view own_name(const Value& object) { return at(object, "metadata").text_at("name"); }

@@ -65,6 +65,7 @@ template <typename Sink>
 void encode_port(Sink& sink, const ServicePort& port) {
   sink.begin_map();
   text(sink, "name", port.name);
+  integer(sink, "nodePort", port.node_port);
   sink.plain_key("port");
   sink.integer(port.port);
   text(sink, "protocol", port.protocol);
@@ -79,7 +80,9 @@ void body(Sink& sink, const Service& service) {
       text(sink, "clusterIP", service.cluster_ip);
       text(sink, "externalTrafficPolicy", service.external_traffic_policy);
       texts(sink, "ipFamilies", service.ip_families);
+      text(sink, "loadBalancerClass", service.load_balancer_class);
       text(sink, "loadBalancerIP", service.load_balancer_ip);
+      texts(sink, "loadBalancerSourceRanges", service.load_balancer_source_ranges);
       sink.plain_key("ports");
       sink.begin_list();
       for (const ServicePort& port : service.ports) encode_port(sink, port);

@@ -69,6 +69,7 @@ struct ServicePort {
   std::int32_t port = 0;
   std::string protocol;
   std::optional<IntOrString> target_port;
+  std::optional<std::int32_t> node_port = {};
 };
 
 struct Service {
@@ -79,7 +80,9 @@ struct Service {
   std::string cluster_ip;
   std::string external_traffic_policy;
   std::vector<std::string> ip_families;
+  std::string load_balancer_class;
   std::string load_balancer_ip;
+  std::vector<std::string> load_balancer_source_ranges;
   std::optional<bool> publish_not_ready_addresses;
   std::vector<ServicePort> ports;
   TextMap selector;

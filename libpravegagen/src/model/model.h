@@ -67,10 +67,11 @@ struct SecretProperty {
   };
 
   std::string property;  // empty: the value of the one before goes on
-  std::string secret;
+  std::string secret;    // If it is empty, `before` is the whole value.
   std::string key;
-  std::string before = {};  // text in front of the value
-  Line line = {};           // where it is when the key is not there
+  std::string before = {};   // text in front of the value
+  Line line = {};            // where it is when the key is not there
+  bool is_optional = false;  // The value is empty if both the key and the line are missing.
 };
 
 // Where that file is, and what writes it.
@@ -281,6 +282,10 @@ struct ExternalServiceModel {
   std::int32_t port = 0;
   std::int32_t target_port = 0;
   std::string pod_name;  // the one pod it leads to
+  std::string load_balancer_class;
+  std::vector<std::string> source_ranges;
+  std::optional<std::int32_t> node_port;
+  std::optional<std::int32_t> rest_node_port;  // Only the controllers have a second port.
 };
 
 // One init container that copies a plugin into the controller's class path.
@@ -296,7 +301,7 @@ struct PluginsModel {
   std::string volume;
   std::string mount_path;
   std::vector<PluginCopy> copies;
-  std::string also_mounted_at;  // a second place in the controller; may be empty
+  std::string also_mounted_at;  // a second place in the server; may be empty
   std::string pull_policy;
   std::string size_limit;
   Value resources;
@@ -362,6 +367,7 @@ struct SegmentStoreModel {
   std::optional<FilesModel> topology_files;
   std::optional<ConfigModel> users;  // for /etc/passwd
   std::optional<FilesModel> users_file;
+  std::optional<PluginsModel> plugins;
   std::optional<StorageClaimModel> makes_storage_claim;
   std::int32_t port = 0;
   std::optional<std::int32_t> rest_port;  // when it can be reached from outside the pod

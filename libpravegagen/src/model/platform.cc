@@ -115,6 +115,8 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
   if (spec.cert_manager) resolve_issuer(*spec.cert_manager, platform);
   if (spec.network_policy) {
     platform.network_policies = spec.network_policy->enabled.value_or(false);
+    platform.client_peers = spec.network_policy->clients;
+    platform.metrics_peers = spec.network_policy->metrics;
     for (const std::string& text : spec.network_policy->api_server.value_or(TextList{})) {
       if (auto range = parse_address_range(text)) platform.api_server.push_back(std::move(*range));
     }

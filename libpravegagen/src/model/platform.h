@@ -88,6 +88,8 @@ struct Platform {
   std::string key_store_key;
   bool network_policies = false;
   std::vector<AddressRange> api_server;
+  std::optional<std::vector<NetworkPolicyPeer>> client_peers;
+  std::optional<std::vector<NetworkPolicyPeer>> metrics_peers;
   MonitoringFlags monitoring;
 
   [[nodiscard]] bool has(Feature feature) const;

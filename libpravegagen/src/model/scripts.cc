@@ -40,6 +40,7 @@ std::string secrets_in_lines(const std::vector<SecretProperty>& properties) {
     std::string value = "$(line \"$LINES_" + number + "\" " + quoted(property.line.name);
     if (property.line.field > 0) value += " | cut -d ';' -f " + std::to_string(property.line.field);
     out += "SECRET_" + number + "=${SECRET_" + number + ":-" + value + ")}\n";
+    if (property.is_optional) continue;
     out += "[ -n \"$SECRET_" + number + "\" ] || { echo " +
            quoted("Secret " + property.secret + " has neither the key " + property.key + " nor a line " + property.line.name +
                   " in the key " + property.line.key) +
@@ -142,7 +143,7 @@ std::string write_argument_file(const std::vector<SecretProperty>& properties, s
     std::string value;
     do {
       if (!properties[i].before.empty()) value += quoted(properties[i].before);
-      value += "\"$SECRET_" + std::to_string(i) + "\"";
+      if (!properties[i].secret.empty()) value += "\"$SECRET_" + std::to_string(i) + "\"";
       ++i;
     } while (i < properties.size() && properties[i].property.empty());
     out += "    printf '\"-D%s=%s\"\\n' " + quoted(property) + " \"$(escaped " + value + ")\"\n";

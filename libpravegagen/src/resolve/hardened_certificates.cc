@@ -12,13 +12,16 @@ namespace pvg::hardened {
 
 namespace {
 
-// Adds the names that ExternalDNS creates for the Service. Its annotation is a comma-separated list, and a name can end with a dot.
+// A name can end with a dot.
+void add_dns_name(std::string_view name, std::vector<std::string>& names) {
+  name = trim(name);
+  if (name.ends_with('.')) name.remove_suffix(1);
+  if (!name.empty() && std::find(names.begin(), names.end(), name) == names.end()) names.emplace_back(name);
+}
+
+// Adds the names that ExternalDNS creates for the Service. Its annotation is a comma-separated list.
 void add_external(const ExternalServiceModel& service, std::vector<std::string>& names) {
-  for (std::string_view name : split(names::external_name(service.annotations), ',')) {
-    name = trim(name);
-    if (name.ends_with('.')) name.remove_suffix(1);
-    if (!name.empty() && std::find(names.begin(), names.end(), name) == names.end()) names.emplace_back(name);
-  }
+  for (const std::string_view name : split(names::external_name(service.annotations), ',')) add_dns_name(name, names);
 }
 
 void restart_controllers_on_renewal(const PravegaResource& resource, ControllerModel& model) {
@@ -58,6 +61,8 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
   add_service_names(model.service_name, resource.namespace_, platform, made.dns_names);
   made.dns_names.emplace_back("localhost");  // under which a controller comes to itself, to write watermarks
   if (model.external_service) add_external(*model.external_service, made.dns_names);
+  for (const std::string& name : value_or_empty(value_or_empty(resource.spec.tls->dns_names).controller))
+    add_dns_name(name, made.dns_names);
   model.workload.certificate = std::move(made);
 }
 
@@ -68,6 +73,8 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
   add_service_names(model.headless_service, resource.namespace_, platform, made.dns_names);
   add_service_names("*." + model.headless_service, resource.namespace_, platform, made.dns_names);
   for (const ExternalServiceModel& service : model.external_services) add_external(service, made.dns_names);
+  for (const std::string& name : value_or_empty(value_or_empty(resource.spec.tls->dns_names).segment_store))
+    add_dns_name(name, made.dns_names);
   model.workload.certificate = std::move(made);
 }
 

@@ -24,10 +24,6 @@ namespace {
 
 constexpr std::string_view kControllerComponent = "controller";
 constexpr std::int64_t kControllerGraceSeconds = 60;
-constexpr std::string_view kPluginVolume = "plugins";
-constexpr std::string_view kPluginSource = "/opt/pravega/plugin/lib";
-// Where the start script's class path looks.
-constexpr std::string_view kPluginPath = "/opt/pravega/pluginlib";
 
 ComponentLabels controller_labels(const PravegaResource& resource, const Platform& platform) {
   const TextMap selector = {{"app", "pravega-cluster"}, {"component", "pravega-controller"}, {"pravega_cluster", resource.name}};
@@ -73,36 +69,6 @@ void harden_controller_pod(const PravegaResource& resource, const Platform& plat
                         value_or_empty(pravega.controller_probes), workload);
   harden_controller_placement(pravega, workload);
   workload.pod_patch = pass_through(pravega.controller_pod_template, "partial PodTemplateSpec");
-}
-
-// spec.pravega.plugins: the images copy by their own entry points. authImplementations: by a shell, as the operator does it, since the
-// source may be a pattern; but the shell takes nothing else out of it.
-void resolve_plugins(const PravegaSpec& pravega, ControllerModel& model) {
-  PluginsModel plugins;
-  plugins.volume = kPluginVolume;
-  plugins.mount_path = kPluginPath;
-  for (const std::string& image : value_or_empty(value_or_empty(pravega.plugins).images)) {
-    const std::string name = "plugin-" + std::to_string(plugins.copies.size());
-    plugins.copies.push_back({name, image, {}, {}, std::string(kPluginSource)});
-  }
-  const AuthImplementations& handlers = value_or_empty(pravega.auth_implementations);
-  for (const AuthHandler& handler : value_or_empty(handlers.auth_handlers)) {
-    const std::string name = "plugin-" + std::to_string(plugins.copies.size());
-    plugins.copies.push_back({name,
-                              value_or_empty(handler.image),
-                              {"/bin/sh", "-c", "IFS=; cp $0 \"$1\"", value_or_empty(handler.source), std::string(kPluginSource)},
-                              {},
-                              std::string(kPluginSource)});
-  }
-  if (plugins.copies.empty()) return;
-  const std::string& path = value_or_empty(handlers.mount_path);
-  plugins.also_mounted_at = std::string(kPluginSource);
-  if (!path.empty()) plugins.mount_path = path;
-  plugins.pull_policy = model.workload.image.pull_policy;
-  plugins.size_limit = "256Mi";
-  plugins.resources = resources({"50m", "500m", "128Mi"});
-  plugins.security_context = model.workload.pass_through.container_security_context;
-  model.plugins = std::move(plugins);
 }
 
 // With required anti-affinity, the additional pod of a rolling update may have no node. A single controller is stopped first only if that
@@ -159,7 +125,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   detail::add_text_volumes(options, {From::host_path, From::empty_dir, From::config_map}, model.text_volumes);
   detail::add_text_mounts(options, {From::host_path, From::empty_dir, From::config_map}, model.mounts);
   give_way(model.text_volumes, model.mounts, workload);
-  resolve_plugins(pravega, model);
+  model.plugins = resolve_plugins(pravega, workload);
   resolve_external_access(resource, model);
   resolve_certificate(resource, platform, model);
   // It becomes ready only when segment stores serve; and a way back is kept.

@@ -30,6 +30,19 @@ std::string traffic_policy(const std::optional<std::string>& given) {
   return equal_ignoring_case(value_or_empty(given), "Cluster") ? "Cluster" : "Local";
 }
 
+// The API server accepts these fields only for a Service of type LoadBalancer.
+void configure_load_balancer(const ExternalAccess& access, ExternalServiceModel& service) {
+  if (service.type != "LoadBalancer") return;
+  service.load_balancer_class = value_or_empty(access.load_balancer_class);
+  service.source_ranges = value_or_empty(access.load_balancer_source_ranges);
+}
+
+// A segment store looks up its address only when it starts, so the settings that change the address must be in the pod template.
+void restart_for_new_address(const ExternalServiceModel& first, WorkloadModel& workload) {
+  const std::string setting = first.type == kNodePort && first.node_port ? std::to_string(*first.node_port) : first.load_balancer_class;
+  if (!setting.empty()) workload.pod_annotations.set("pravegagen.io/external-access", setting);
+}
+
 // Its own Services and pods, each by name: nothing else of the namespace.
 PermissionModel own_objects(const PravegaResource& resource, const SegmentStoreModel& model) {
   PermissionModel permission;
@@ -78,6 +91,11 @@ void resolve_external_access(const PravegaResource& resource, ControllerModel& m
   // A load balancer finds the nodes that have a controller; of nodes' own ports each must answer. The API server refuses it with any
   // other type.
   if (service.type == "LoadBalancer") service.traffic_policy = "Local";
+  configure_load_balancer(*resource.spec.external_access, service);
+  if (const std::optional<NodePorts>& ports = resource.spec.external_access->node_ports; ports && service.type != "ClusterIP") {
+    service.node_port = ports->grpc;
+    service.rest_node_port = ports->rest;
+  }
   model.external_service = std::move(service);
 }
 
@@ -97,6 +115,9 @@ void resolve_external_access(const PravegaResource& resource, SegmentStoreModel&
     service.load_balancer_ip = value_or_empty(pravega.segment_store_load_balancer_ip);
     service.port = service.load_balancer_ip.empty() ? model.port : shared[static_cast<std::size_t>(i)];
     service.target_port = model.port;
+    configure_load_balancer(*resource.spec.external_access, service);
+    if (const auto first = value_or_empty(resource.spec.external_access->node_ports).segment_store) service.node_port = *first + i;
+    if (i == 0) restart_for_new_address(service, workload);
     model.external_services.push_back(std::move(service));
   }
   model.config.data.set("K8_EXTERNAL_ACCESS", "true");

@@ -50,6 +50,12 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
 void resolve_external_access(const PravegaResource& resource, ControllerModel& model);
 void resolve_external_access(const PravegaResource& resource, SegmentStoreModel& model);
 
+// Returns nothing if the resource lists no plugins.
+[[nodiscard]] std::optional<PluginsModel> resolve_plugins(const PravegaSpec& pravega, const WorkloadModel& workload);
+[[nodiscard]] inline bool has_segment_store_plugins(const PravegaSpec& pravega) {
+  return value_or_empty(value_or_empty(pravega.plugins).segment_stores);
+}
+
 // Certificates and authentication: properties, mounts, and the secrets that reach the JVM through an argument file.
 void resolve_security(const PravegaResource& resource, const Platform& platform, ControllerModel& model, TextMap& properties);
 void resolve_security(const PravegaResource& resource, const Platform& platform, SegmentStoreModel& model, TextMap& properties);

@@ -9,6 +9,7 @@
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
 #include "resources/spec_access.h"
+#include "text/trim.h"
 
 namespace pvg::hardened {
 
@@ -23,6 +24,7 @@ constexpr std::string_view kArgumentFile = "/etc/pravega-secrets/jvm.args";
 constexpr std::string_view kSigningKey = "delegationToken.signingKey.basis";
 constexpr std::string_view kClientMethod = "pravega.client.auth.method";
 constexpr std::string_view kClientToken = "pravega.client.auth.token";
+constexpr std::string_view kClientDynamic = "pravega.client.auth.loadDynamic";
 constexpr std::string_view kControllerLines = "controllerauthdata.txt";
 constexpr std::string_view kSegmentStoreLines = "segmentstoreauthdata.txt";
 constexpr std::string_view kClientLine = "controller.connect.auth.params";  // METHOD;TOKEN;DYNAMIC
@@ -81,16 +83,30 @@ SecretProperty signing_key(std::string_view property, const std::string& secret,
   return {std::string(property), secret, std::string(kSigningKey), "", {std::string(lines), std::string(kSigningKey)}};
 }
 
-// As whom the servers come to a controller: segment stores to have streams scaled, controllers themselves to write watermarks.
-void offer_client(const PravegaClusterSpec& spec, const TextMap& properties, std::vector<SecretProperty>& secrets) {
-  const std::string& token = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
-  if (token.empty()) return;
-  int field = 0;
-  for (const std::string_view key : {kClientMethod, kClientToken}) {
-    ++field;
-    if (option(properties, key)) continue;
-    offer(secrets, {std::string(key), token, std::string(key), "", {std::string(kSegmentStoreLines), std::string(kClientLine), field}});
-  }
+// Offers the credentials for connections to a controller. Segment stores need them to scale streams, and controllers to write watermarks.
+void offer_client(const PravegaClusterSpec& spec, const TextMap& properties, const std::optional<TextList>& jvm_options,
+                  const WorkloadModel& workload, std::vector<SecretProperty>& secrets) {
+  const std::string& secret = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
+  const bool has_plugin = has_segment_store_plugins(value_or_empty(spec.pravega));
+  // Pravega ignores these variables if the method is also set as a system property.
+  const auto is_method = [](const Value& variable) { return variable.text_at("name") == "pravega_client_auth_method"; };
+  if (secret.empty() || (has_plugin && std::ranges::any_of(items(workload.pass_through.extra_env), is_method))) return;
+  const std::string jvm = join(value_or_empty(jvm_options), " ");
+  const auto is_jvm_option = [&](std::string_view key, std::string_view value) {
+    return jvm.find(concat({"-D", key, "=", value})) != std::string::npos;
+  };
+  const auto from_secret = [&](std::string_view key, int field, bool is_optional) {
+    if (option(properties, key)) return;
+    offer(
+        secrets,
+        {std::string(key), secret, std::string(key), "", {std::string(kSegmentStoreLines), std::string(kClientLine), field}, is_optional});
+  };
+  const bool is_dynamic =
+      has_plugin || equal_ignoring_case(option(properties, kClientDynamic).value_or(""), "true") || is_jvm_option(kClientDynamic, "true");
+  from_secret(kClientMethod, 1, is_dynamic && is_jvm_option(kClientMethod, ""));
+  from_secret(kClientToken, 2, is_dynamic);
+  // Without a plugin, this setting would leave a server with no credentials at all.
+  if (has_plugin) from_secret(kClientDynamic, 3, true);
 }
 
 void offer_influx(const PravegaClusterSpec& spec, std::string_view prefix, std::vector<SecretProperty>& secrets) {
@@ -176,7 +192,7 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
     }
     const std::string& token = value_or_empty(authentication.controller_token_secret);
     if (!token.empty()) offer(secrets, signing_key("controller.security.auth.delegationToken.signingKey.basis", token, kControllerLines));
-    offer_client(spec, properties, secrets);
+    offer_client(spec, properties, value_or_empty(spec.pravega).controller_jvm_options, model.workload, secrets);
   }
   offer_influx(spec, "controller.", secrets);
   add_secret_properties(std::move(secrets), model.workload);
@@ -199,7 +215,7 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
     offer(properties, "autoScale.controller.connect.security.auth.enable", "true");
     const std::string& token = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
     if (!token.empty()) offer(secrets, signing_key("autoScale.security.auth.token.signingKey.basis", token, kSegmentStoreLines));
-    offer_client(spec, properties, secrets);
+    offer_client(spec, properties, value_or_empty(spec.pravega).segment_store_jvm_options, model.workload, secrets);
   }
   offer_influx(spec, "", secrets);
   add_secret_properties(std::move(secrets), model.workload);

@@ -166,6 +166,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
                   segment_store_data(resource, links, plan, jvm, std::move(options_of_server))};
   resolve_long_term_storage(resource, platform, model);
   resolve_variables(pravega, model);
+  if (has_segment_store_plugins(pravega)) model.plugins = resolve_plugins(pravega, workload);
   resolve_external_access(resource, model);
   workload.pod_annotations.set(kChecksumAnnotation, checksum({&model.config.data, &logging.data}));
   model.logging = logging_files(resource);

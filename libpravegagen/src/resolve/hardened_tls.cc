@@ -11,6 +11,7 @@
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "resources/zookeeper_image.h"
+#include "value/json_writer.h"
 
 namespace pvg::hardened {
 
@@ -80,6 +81,14 @@ const ZookeeperTls* tls_of(const ZookeeperResource* zookeeper) {
   return zookeeper != nullptr && zookeeper->spec.tls ? &*zookeeper->spec.tls : nullptr;
 }
 
+// Whether the user sets the property in zoo.cfg, or as a JVM option in a variable.
+bool sets_zookeeper_property(const ZookeeperClusterSpec& spec, const std::string& key) {
+  const std::string variables =
+      compact_json(Value::list({value_or_empty(value_or_empty(spec.pod).env), value_or_empty(spec.pod_template)}));
+  return value_or_empty(value_or_empty(spec.config).additional_config).contains(key) ||
+         variables.find("-Dzookeeper." + key + "=") != std::string::npos;
+}
+
 // Properties of a Pravega server as a client of its ensemble.
 void trust_ensemble(const PravegaLinks& links, const Platform& platform, const std::string& prefix, std::vector<SecretMount>& secrets,
                     TextMap& properties) {
@@ -137,11 +146,22 @@ void resolve_tls(const ZookeeperResource& resource, const Platform& platform, Zo
   const ZookeeperTls* tls = tls_of(&resource);
   if (tls == nullptr) return;
   const Stores stores = stores_of(*tls, platform);
+  // The AdminServer prints the system properties. ZooKeeper 3.8 and later can read the passwords from a file instead.
+  const std::string_view version = zookeeper_version(value_or_empty(resource.spec.image));
+  const bool reads_files = !version.empty() && !is_zookeeper_below(version, "3.8.0");
+  std::vector<SecretFile> password_files;
+  if (reads_files) password_files.push_back({stores.password_key, std::string(kPassword)});
   model.secrets.push_back(mount(kZookeeperVolume, kZookeeperPath, stores,
-                                {{stores.key_store, std::string(kKeyStore)}, {stores.trust_store, std::string(kTrustStore)}}, {}));
+                                {{stores.key_store, std::string(kKeyStore)}, {stores.trust_store, std::string(kTrustStore)}},
+                                std::move(password_files)));
   std::vector<SecretProperty> passwords;
   for (const std::string_view store : {"ssl.keyStore", "ssl.trustStore", "ssl.quorum.keyStore", "ssl.quorum.trustStore"}) {
-    passwords.push_back({"zookeeper." + std::string(store) + ".password", stores.password_secret, stores.password_key});
+    const std::string key = std::string(store) + ".password";
+    if (reads_files && !sets_zookeeper_property(resource.spec, key)) {  // The file would override the user's password.
+      passwords.push_back({"zookeeper." + key + "Path", "", "", file(kZookeeperPath, kPassword)});
+    } else {
+      passwords.push_back({"zookeeper." + key, stores.password_secret, stores.password_key});
+    }
   }
   add_secret_properties(std::move(passwords), model.workload);
   // The images' probes ask `ruok`, which Netty's server does not answer before there is a majority. They would kill the members that

@@ -242,10 +242,13 @@ class LostSettings {
     // An empty podAntiAffinity, or a patch that deletes it, asks for no anti-affinity.
     const bool is_deleted = patch != nullptr && (patch->is_null() || patch->find("podAntiAffinity") != nullptr);
     if (!has_terms && (rules.is_map() || is_deleted)) return;
+    std::vector<std::string> labels;
+    for (const auto& [key, value] : workload_.labels.selector) labels.push_back(key + ": " + yaml_string(value));
     warn(Code::replaced_affinity,
          given(kAffinityFields).is_null() ? path(kTemplateFields) / "spec" / "affinity" : affinity_path("podAntiAffinity"),
          "this affinity replaces the default pod anti-affinity, so several replicas can run on the same node",
-         has_terms ? "also list a podAntiAffinity term whose labelSelector matches this component's own pods"
+         has_terms ? concat({"also list this podAntiAffinity term: `{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {",
+                             join(labels, ", "), "}}}`"})
                    : concat({"to keep the default, move these rules to spec.", own(kTemplateFields),
                              ".spec.affinity; to run without anti-affinity, also specify an empty podAntiAffinity"}));
   }

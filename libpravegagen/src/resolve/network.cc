@@ -9,6 +9,9 @@
 #include "resolve/hardened_metrics.h"
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
+#include "resources/spec_access.h"
+#include "text/kubernetes_names.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -36,6 +39,13 @@ NetworkPeerModel pods(const WorkloadModel& workload, std::string_view from) {
 NetworkPeerModel any_namespace() {
   NetworkPeerModel peer;
   peer.any_namespace = true;
+  return peer;
+}
+
+// This peer is the default for a metrics port that also serves an API that deletes data.
+NetworkPeerModel any_prometheus() {
+  NetworkPeerModel peer = any_namespace();
+  peer.pods = {{"app.kubernetes.io/name", "prometheus"}};
   return peer;
 }
 
@@ -89,33 +99,47 @@ void add_job(std::string_view component, const std::string& its_namespace, std::
   if (std::none_of(peers.begin(), peers.end(), same)) peers.push_back(std::move(peer));
 }
 
+// A policy sees the port of a pod, which can differ from the port of its Service. If the host can be a Service, all ports of that namespace
+// are therefore allowed.
+void add_service_namespace(std::string_view host, Rules& egress) {
+  const std::string name = lower_case(host);
+  const std::vector<std::string_view> labels = split(name, '.');
+  const auto count = static_cast<std::size_t>(std::ranges::find(labels, "svc") - labels.begin());
+  if (count == 0 || (count > 2 && count == labels.size()) || name == "localhost" || dns_label_problem(labels[count - 1])) return;
+  NetworkPeerModel peer;
+  if (count > 1) peer.namespace_ = labels[count - 1];
+  egress.push_back({{std::move(peer)}, {}});
+}
+
 // Scraped metrics are fetched, others sent.
 void add_metrics_sink(const std::optional<MetricsSpec>& metrics, Rules& egress) {
-  if (const auto sink = hardened::sink_of(metrics)) egress.push_back({{}, {{sink->port, sink->datagrams ? "UDP" : "TCP"}}});
+  const auto sink = hardened::sink_of(metrics);
+  if (!sink) return;
+  egress.push_back({{}, {{sink->port, sink->datagrams ? "UDP" : "TCP"}}});
+  add_service_namespace(value_or_empty(metrics->host), egress);
 }
 
-// The number behind the last colon of a URI's authority.
-std::int32_t uri_port(std::string_view uri, std::int32_t otherwise) {
-  const std::size_t scheme = uri.find("://");
-  if (scheme != std::string_view::npos) {
-    if (otherwise == kHttps && uri.substr(0, scheme) == "http") otherwise = 80;
-    uri.remove_prefix(scheme + 3);
-  }
+// An empty URI stands for the default endpoint of a cloud.
+void add_web_server(std::string_view uri, Rules& egress) {
+  const std::int32_t usual = uri.starts_with("http://") ? 80 : kHttps;
+  if (const std::size_t scheme = uri.find("://"); scheme != std::string_view::npos) uri.remove_prefix(scheme + 3);
   const auto addresses = parse_addresses(uri.substr(0, uri.find_first_of("/?#,")));
-  return addresses.empty() ? otherwise : addresses.front().port.value_or(otherwise);
+  egress.push_back({{}, {tcp(addresses.empty() ? usual : addresses.front().port.value_or(usual))}});
+  if (!addresses.empty()) add_service_namespace(addresses.front().host, egress);
 }
 
-// What the segment store needs for its long-term storage; a file system is mounted by the node. The name node of HDFS sends
-// its clients to any of its data nodes, and what a storage of one's own needs is not known.
-void add_storage(const LongTermStorage& storage, Rules& egress) {
-  const auto web = [&](const std::optional<std::string>& endpoint) {
-    egress.push_back({{}, {tcp(uri_port(value_or_empty(endpoint), kHttps))}});
+// The node mounts a file system, so it needs no rule. The NameNode of HDFS redirects clients to any DataNode, and the connections of custom
+// storage are unknown.
+void add_storage(const PravegaSpec& pravega, Rules& egress) {
+  const LongTermStorage& storage = value_or_empty(pravega.longterm_storage);
+  const auto web = [&](const std::optional<std::string>& endpoint, std::string_view overriding_option) {
+    add_web_server(option(value_or_empty(pravega.options), overriding_option).value_or(value_or_empty(endpoint)), egress);
   };
   if (storage.hdfs || storage.custom) egress.push_back({});
-  if (storage.ecs) web(storage.ecs->config_uri);
-  if (storage.s3) web(storage.s3->endpoint);
-  if (storage.azure) web(storage.azure->endpoint);
-  if (storage.gcp) web(std::nullopt);
+  if (storage.ecs) add_web_server(value_or_empty(storage.ecs->config_uri), egress);
+  if (storage.s3) web(storage.s3->endpoint, "s3.connect.config.uri");
+  if (storage.azure) web(storage.azure->endpoint, "azure.endpoint");
+  if (storage.gcp) add_web_server("", egress);
 }
 
 // A policy of a workload's own pods, which may always look names up.
@@ -163,7 +187,7 @@ class Network {
     if (is_outside && listed.empty()) clients.clear();
     const Peers members = {pods(workload, here)};
     policy.ingress = {{clients, {tcp(ports.client)}}, {members, {tcp(ports.quorum), tcp(ports.leader_election)}}};
-    if (ports.metrics != 0) policy.ingress.push_back({{any_namespace()}, {tcp(ports.metrics)}});
+    if (ports.metrics != 0) add_scrapers(any_namespace(), ports.metrics, policy.ingress);
     if (!model.admin_server.type.empty()) policy.ingress.push_back({{}, {tcp(ports.admin_server)}});
     policy.egress.push_back({members, {tcp(ports.client), tcp(ports.quorum), tcp(ports.leader_election)}});
   }
@@ -185,12 +209,7 @@ class Network {
     Ports job_ports = {tcp(model.port)};
     if (model.http_port) job_ports.push_back(tcp(*model.http_port));
     policy.ingress = {{clients, {tcp(model.port)}}, {std::move(jobs), std::move(job_ports)}};
-    if (is_scraped(resource.spec.metrics)) {
-      // The same port deletes ledgers, for whoever asks.
-      NetworkPeerModel prometheus = any_namespace();
-      prometheus.pods = {{"app.kubernetes.io/name", "prometheus"}};
-      policy.ingress.push_back({{std::move(prometheus)}, {tcp(model.http_port.value_or(0))}});
-    }
+    if (is_scraped(resource.spec.metrics)) add_scrapers(any_prometheus(), model.http_port.value_or(0), policy.ingress);
     policy.egress.push_back({{pods(workload, here)}, {tcp(model.port)}});
     add_zookeeper(links_.bookkeeper[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
     add_metrics_sink(resource.spec.metrics, policy.egress);
@@ -204,13 +223,13 @@ class Network {
     const std::string_view here = model.workload.namespace_;
     const bool is_outside = !model.external_services.empty();
     NetworkPolicyModel& policy = policy_of(model.workload);
-    policy.ingress = {{clients(is_outside), {tcp(model.port)}}};
-    if (model.rest_port) policy.ingress.push_back({{any_namespace()}, {tcp(*model.rest_port)}});
+    policy.ingress = {{clients(model_.pravega[i], is_outside), {tcp(model.port)}}};
+    if (model.rest_port) add_scrapers(any_namespace(), *model.rest_port, policy.ingress);
     policy.egress.push_back({{pods(controller.workload, here)}, {tcp(controller.grpc_port)}});
     add_segment_stores(model, here, policy.egress);
     add_bookies(i, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
-    add_storage(value_or_empty(pravega.longterm_storage), policy.egress);
+    add_storage(pravega, policy.egress);
     add_metrics_sink(pravega.metrics, policy.egress);
     if (!is_outside) return;
     Peers usual;
@@ -230,7 +249,9 @@ class Network {
     ControllerModel& model = model_.pravega[i].controller;
     const std::string_view here = model.workload.namespace_;
     NetworkPolicyModel& policy = policy_of(model.workload);
-    policy.ingress = {{clients(model.external_service.has_value()), {tcp(model.rest_port), tcp(model.grpc_port)}}};
+    policy.ingress = {{clients(model_.pravega[i], model.external_service.has_value()), {tcp(model.rest_port), tcp(model.grpc_port)}}};
+    if ((platform_.client_peers || platform_.metrics_peers) && is_scraped(value_or_empty(resource.spec.pravega).metrics))
+      add_scrapers(any_prometheus(), model.rest_port, policy.ingress);
     if (!model.peer_service.empty()) policy.egress.push_back({{pods(model.workload, here)}, {tcp(model.rest_port)}});
     add_segment_stores(model_.pravega[i].segment_store, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
@@ -238,8 +259,22 @@ class Network {
   }
 
  private:
-  // Clients are pods of any namespace, and with external access whoever can reach the load balancer.
-  static Peers clients(bool from_outside) { return from_outside ? Peers{} : Peers{any_namespace()}; }
+  // By default, clients are pods of any namespace. With external access, they can have any address.
+  [[nodiscard]] Peers clients(const PravegaModel& pravega, bool from_outside) const {
+    if (!platform_.client_peers) return from_outside ? Peers{} : Peers{any_namespace()};
+    const std::string& here = pravega.controller.workload.namespace_;
+    Peers out = {pods(pravega.controller.workload, here), pods(pravega.segment_store.workload, here)};
+    add_job(names::kStreamCheckJob, here, here, out);
+    for (const NetworkPolicyPeer& peer : *platform_.client_peers) out.push_back(listed_peer(peer));
+    return out;
+  }
+
+  void add_scrapers(NetworkPeerModel by_default, std::int32_t port, Rules& ingress) const {
+    Peers peers;
+    if (!platform_.metrics_peers) peers.push_back(std::move(by_default));
+    for (const NetworkPolicyPeer& peer : value_or_empty(platform_.metrics_peers)) peers.push_back(listed_peer(peer));
+    if (!peers.empty()) ingress.push_back({std::move(peers), {tcp(port)}});  // A rule without peers would allow everyone.
+  }
 
   // The first set stands for all sets of a cluster: they share their labels, and their policy is made with it.
   BookieModel& first_set(std::size_t i) { return *first_sets_.at(program_.bookkeeper[i].document); }
@@ -278,6 +313,9 @@ class Network {
     if (linked == nullptr) {
       const Ports ports = ports_of(uri, kZookeeperClientPort);
       egress.push_back({{}, ports.empty() ? Ports{tcp(kZookeeperClientPort)} : ports});
+      for (const Address& server : parse_addresses(value_or_empty(uri))) {
+        if (server.port.value_or(kZookeeperClientPort) != kZookeeperClientPort) add_service_namespace(server.host, egress);
+      }
       return;
     }
     const ZookeeperModel& model = model_.zookeeper[static_cast<std::size_t>(linked - program_.zookeeper.data())];

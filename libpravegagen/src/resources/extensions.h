@@ -76,6 +76,7 @@ struct NfsStorage {
 
 struct PluginsSpec {
   std::optional<TextList> images;
+  std::optional<bool> segment_stores;
 };
 
 struct RackAwareness {

@@ -151,8 +151,12 @@ const Table& table_of<PluginsSpec>() {
                                   {.doc = "Container images that install controller plugins. Each image runs as an init container, in the "
                                           "listed order. Its entrypoint must copy the plugin's JAR files to `/opt/pravega/plugin/lib`. The "
                                           "controller reads them from there through a shared volume."}),
+      field<&PluginsSpec::segment_stores>(
+          "segmentStores", {.doc = "Also installs the plugins from `plugins.images` and `authImplementations` in the segment stores. They "
+                                   "need a credentials plugin to authenticate to the controllers without a static token.",
+                            .default_note = "false"}),
   };
-  static constexpr Table kTable{"Plugins", kFields, "Plugins for the Pravega controller."};
+  static constexpr Table kTable{"Plugins", kFields, "Plugins for Pravega's servers."};
   return kTable;
 }
 

@@ -34,6 +34,7 @@ inline constexpr std::string_view kBookieCopiesJob = "bookie-copies";
 inline constexpr std::string_view kBookieDecommissionJob = "bookie-decommission";
 inline constexpr std::string_view kMetadataRemovalJob = "metadata-removal";
 inline constexpr std::string_view kZookeeperCheckJob = "zookeeper-check";
+inline constexpr std::string_view kStreamCheckJob = "stream-check";  // This Job connects to the controllers instead.
 
 // ZookeeperCluster (zookeeper-operator api/v1beta1/zookeepercluster_types.go, pkg/zk/generators.go). StatefulSet and budget
 // have the cluster's own name.

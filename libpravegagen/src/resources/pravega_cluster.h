@@ -15,10 +15,19 @@
 
 namespace pvg {
 
+struct NodePorts {
+  std::optional<std::int32_t> grpc;
+  std::optional<std::int32_t> rest;
+  std::optional<std::int32_t> segment_store;  // The port of the first segment store.
+};
+
 struct ExternalAccess {
   std::optional<bool> enabled;
   std::optional<std::string> type;
   std::optional<std::string> domain_name;
+  std::optional<NodePorts> node_ports;
+  std::optional<TextList> load_balancer_source_ranges;
+  std::optional<std::string> load_balancer_class;
 };
 
 struct PravegaStaticTls {
@@ -27,8 +36,14 @@ struct PravegaStaticTls {
   std::optional<std::string> ca_bundle;
 };
 
+struct DnsNames {
+  std::optional<TextList> controller;
+  std::optional<TextList> segment_store;
+};
+
 struct PravegaTls {
   std::optional<PravegaStaticTls> static_tls;  // "static"
+  std::optional<DnsNames> dns_names;
 };
 
 struct PravegaAuthentication {
@@ -165,6 +180,10 @@ struct PravegaClusterSpec {
   std::optional<TextList> reserved_ports;  // "reservedPortList"
 };
 
+template <>
+const Table& table_of<NodePorts>();
+template <>
+const Table& table_of<DnsNames>();
 template <>
 const Table& table_of<ExternalAccess>();
 template <>

@@ -5,6 +5,22 @@
 namespace pvg {
 
 template <>
+const Table& table_of<NodePorts>() {
+  static constexpr Field kFields[] = {
+      field<&NodePorts::grpc>(
+          "grpc",
+          {.doc = "`nodePort` for the controllers' port 9090, to which clients connect.", .min = 1, .max = 65535, .alias = "controller"}),
+      field<&NodePorts::rest>("rest", {.doc = "`nodePort` for the controllers' REST port, 10080.", .min = 1, .max = 65535}),
+      field<&NodePorts::segment_store>("segmentStore", {.doc = "`nodePort` of segment store 0. Segment store N uses this port plus N. With "
+                                                               "the type `NodePort`, a change restarts the segment stores.",
+                                                        .min = 1,
+                                                        .max = 65535}),
+  };
+  static constexpr Table kTable{"NodePorts", kFields, "Fixed node ports of the external Services."};
+  return kTable;
+}
+
+template <>
 const Table& table_of<ExternalAccess>() {
   static constexpr Field kFields[] = {
       field<&ExternalAccess::enabled>(
@@ -30,6 +46,23 @@ const Table& table_of<ExternalAccess>() {
            .format = Format::domain_name,
            .zero_is_unset = true,
            .omit_zero = true}),
+      field<&ExternalAccess::node_ports>("nodePorts", {.doc = "Fixed node ports for the external Services. They must be free, and within "
+                                                              "the node port range of your Kubernetes cluster (usually 30000 to 32767).",
+                                                       .default_note = "ports that Kubernetes assigns",
+                                                       .extension = true}),
+      field<&ExternalAccess::load_balancer_source_ranges>(
+          "loadBalancerSourceRanges",
+          {.doc = "Client addresses that the load balancers accept, in CIDR notation. Include the addresses of your pods and nodes, "
+                  "because the controllers also connect to the segment stores through the load balancers.",
+           .default_note = "all addresses",
+           .extension = true,
+           .alias = "sourceRanges"}),
+      field<&ExternalAccess::load_balancer_class>(
+          "loadBalancerClass",
+          {.doc = "Load balancer implementation for the Services of type `LoadBalancer`, such as `service.k8s.aws/nlb`. To change it, a "
+                  "plan recreates the Services and restarts the segment stores.",
+           .default_note = "the default implementation of the Kubernetes cluster",
+           .extension = true}),
   };
   static constexpr Table kTable{"ExternalAccess", kFields, "Access to Pravega from outside the Kubernetes cluster."};
   return kTable;
@@ -76,10 +109,25 @@ const Table& table_of<PravegaStaticTls>() {
 }
 
 template <>
+const Table& table_of<DnsNames>() {
+  static constexpr Field kFields[] = {
+      field<&DnsNames::controller>("controller", {.doc = "Additional DNS names in the controllers' Certificate."}),
+      field<&DnsNames::segment_store>("segmentStore",
+                                      {.doc = "Additional DNS names in the segment stores' Certificate, such as `*.streams.example.com`."}),
+  };
+  static constexpr Table kTable{"DNSNames", kFields, "Additional DNS names in the generated Certificates."};
+  return kTable;
+}
+
+template <>
 const Table& table_of<PravegaTls>() {
   static constexpr Field kFields[] = {
       field<&PravegaTls::static_tls>("static",
                                      {.doc = "Names of the Secrets with the TLS certificates of the controllers and the segment stores."}),
+      field<&PravegaTls::dns_names>("dnsNames",
+                                    {.doc = "Additional DNS names under which clients reach the servers, for example through a gateway. "
+                                            "They are added to the generated Certificates. Requires RenderConfig `certManager`.",
+                                     .extension = true}),
   };
   static constexpr Table kTable{"TLSPolicy", kFields, "TLS certificates for the controllers and segment stores."};
   return kTable;

@@ -78,6 +78,10 @@ struct Pravega {
   std::optional<TextMap> segment_store_svc_annotations;
 };
 
+// The tables of these two structs omit the extensions.
+struct ExternalAccess : pvg::ExternalAccess {};
+struct Tls : PravegaTls {};
+
 struct Authentication {
   std::optional<bool> enabled;
   std::optional<std::string> password_auth_secret;
@@ -86,7 +90,7 @@ struct Authentication {
 struct ClusterSpec {
   std::optional<std::string> zookeeper_uri;
   std::optional<ExternalAccess> external_access;
-  std::optional<PravegaTls> tls;
+  std::optional<Tls> tls;
   std::optional<Authentication> authentication;
   std::optional<std::string> version;
   std::optional<Bookkeeper> bookkeeper;
@@ -111,6 +115,10 @@ template <>
 const Table& table_of<v1alpha1::Tier2>();
 template <>
 const Table& table_of<v1alpha1::Pravega>();
+template <>
+const Table& table_of<v1alpha1::ExternalAccess>();
+template <>
+const Table& table_of<v1alpha1::Tls>();
 template <>
 const Table& table_of<v1alpha1::Authentication>();
 template <>

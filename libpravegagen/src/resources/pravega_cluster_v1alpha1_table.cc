@@ -146,6 +146,28 @@ const Table& table_of<v1alpha1::Tier2>() {
   return kTable;
 }
 
+namespace {
+
+// The extensions are the last rows of a table.
+Table without_extensions(Table table) {
+  while (table.fields.back().facts.extension) table.fields = table.fields.first(table.fields.size() - 1);
+  return table;
+}
+
+}  // namespace
+
+template <>
+const Table& table_of<v1alpha1::ExternalAccess>() {
+  static const Table kTable = without_extensions(table_of<ExternalAccess>());
+  return kTable;
+}
+
+template <>
+const Table& table_of<v1alpha1::Tls>() {
+  static const Table kTable = without_extensions(table_of<PravegaTls>());
+  return kTable;
+}
+
 template <>
 const Table& table_of<v1alpha1::Authentication>() {
   using Row = v1alpha1::Authentication;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "resources/zookeeper_cluster.h"
 #include "schema/table.h"
 #include "value/value.h"
 
@@ -21,6 +22,8 @@ struct ImagesConfig {
 struct NetworkPolicyConfig {
   std::optional<bool> enabled;
   std::optional<TextList> api_server;  // addresses (CIDR) of the API server
+  std::optional<std::vector<NetworkPolicyPeer>> clients;
+  std::optional<std::vector<NetworkPolicyPeer>> metrics;
 };
 
 struct MonitoringConfig {

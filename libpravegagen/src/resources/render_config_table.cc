@@ -25,15 +25,24 @@ template <>
 const Table& table_of<NetworkPolicyConfig>() {
   static constexpr Field kFields[] = {
       field<&NetworkPolicyConfig::enabled>(
-          "enabled", {.doc = "Generates a NetworkPolicy for each component, which restricts its incoming and outgoing connections. Pods in "
-                             "any namespace can still connect to the controllers and segment stores. ZooKeeper accepts only clients from "
-                             "the same input, unless you expose its client port outside the Kubernetes cluster.",
+          "enabled", {.doc = "Generates a NetworkPolicy for each component, which restricts its incoming and outgoing connections. Use "
+                             "`clients` and `metrics` to choose who can connect. ZooKeeper accepts only clients from the same input and "
+                             "its `networkPolicyPeers`, unless you expose its client port outside the Kubernetes cluster.",
                       .hardened_default = "false"}),
       field<&NetworkPolicyConfig::api_server>(
           "apiServer",
           {.doc = "Addresses of the Kubernetes API server, in CIDR notation. The NetworkPolicies allow the segment stores to connect to "
                   "these addresses. Append the port if it is not 443 or 6443, as in `192.168.49.2/32:8443`. Required when both "
                   "NetworkPolicies and external access are enabled, because each segment store then looks up its own Service."}),
+      field<&NetworkPolicyConfig::clients>(
+          "clients", {.doc = "Clients that can connect to the controllers and segment stores, written like the `from` list of an ingress "
+                             "rule. Pravega's own pods are always allowed. An empty list allows no other clients.",
+                      .default_note = "pods in all namespaces; with external access, all addresses"}),
+      field<&NetworkPolicyConfig::metrics>(
+          "metrics",
+          {.doc = "Clients that can connect to the metrics ports, written like the `from` list of an ingress rule. The metrics ports of "
+                  "bookies and controllers also serve APIs that delete data. An empty list allows no clients.",
+           .default_note = "pods in all namespaces; for bookies and controllers, only those labeled `app.kubernetes.io/name: prometheus`"}),
   };
   static constexpr Table kTable{"NetworkPolicy", kFields, "NetworkPolicies, generated from the connections between the components."};
   return kTable;

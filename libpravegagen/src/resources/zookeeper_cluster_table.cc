@@ -258,7 +258,7 @@ const Table& table_of<NetworkPolicyPeer>() {
   using Peer = NetworkPolicyPeer;
   static constexpr Field kFields[] = {
       field<&Peer::pod_selector>("podSelector", {.doc = "Selects client pods by label; `{}` selects all pods. The pods must be in the "
-                                                        "ZookeeperCluster's namespace, unless you also set `namespaceSelector`.",
+                                                        "servers' namespace, unless you also set `namespaceSelector`.",
                                                  .kubernetes = "LabelSelector"}),
       field<&Peer::namespace_selector>(
           "namespaceSelector",

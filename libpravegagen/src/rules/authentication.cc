@@ -52,37 +52,44 @@ SigningKey signing_key(const TextMap& options, std::string_view today, std::stri
   return {today, std::nullopt};
 }
 
+// Only the webhook requires that both keys are set, so a missing key causes no warning.
+void check_signing_keys(const TextMap& options, Severity severity, DecodeContext& context) {
+  const SigningKey controller =
+      signing_key(options, "controller.security.auth.delegationToken.signingKey.basis", "controller.auth.tokenSigningKey");
+  const SigningKey segment_store = signing_key(options, "autoScale.security.auth.token.signingKey.basis", "autoScale.tokenSigningKey");
+  for (const SigningKey& key : {controller, segment_store}) {
+    if (key.value || severity != Severity::error) continue;
+    context.error(Code::authentication_options, pravega_options_path() / key.option,
+                  "this option is required in operator mode when authentication is enabled", "set this option to the token signing key");
+  }
+  if (controller.value && segment_store.value && *controller.value != *segment_store.value) {
+    context.report(severity, Code::authentication_options, pravega_options_path() / segment_store.option,
+                   "the segment stores must use the same token signing key as the controllers",
+                   "set this option to the same value as " + std::string(controller.option), Point::value, true);
+  }
+}
+
 }  // namespace
 
 // ValidateAuthenticationSettings.
 void authentication_options(const PravegaResource& resource, DecodeContext& context) {
-  // The operator of the v1alpha1 API (0.4) checked none of these options, so its resources get only warnings.
-  const bool is_v1alpha1 = !resource.document->renames.empty();
   const TextMap& options = options_of(resource);
   const bool enabled = value_or_empty(resource.spec.authentication).enabled.value_or(false);
-  if (!is_v1alpha1) {
-    auto_scale_authentication(options, enabled, context);
-  } else if (enabled && !is_true(option(options, kAutoScaleAuth)) && !is_true(option(options, kAutoScaleAuthBefore))) {
+  auto_scale_authentication(options, enabled, context);
+  if (enabled) check_signing_keys(options, Severity::error, context);
+}
+
+// The operator of the v1alpha1 API (0.4) checked none of these options, so its resources get only warnings.
+void v1alpha1_authentication_options(const PravegaResource& resource, DecodeContext& context) {
+  if (resource.document->renames.empty() || !value_or_empty(resource.spec.authentication).enabled.value_or(false)) return;
+  const TextMap& options = options_of(resource);
+  if (!is_true(option(options, kAutoScaleAuth)) && !is_true(option(options, kAutoScaleAuthBefore))) {
     const std::string name = option_in_release(kAutoScaleAuth, resource, context.mode());
     context.warning(Code::authentication_options, pravega_options_path() / std::string_view(name),
                     "authentication is enabled, but this option is not \"true\", so the segment stores do not use authentication",
                     set_hint(name, "\"true\""));
   }
-  if (!enabled) return;
-  const SigningKey controller =
-      signing_key(options, "controller.security.auth.delegationToken.signingKey.basis", "controller.auth.tokenSigningKey");
-  const SigningKey segment_store = signing_key(options, "autoScale.security.auth.token.signingKey.basis", "autoScale.tokenSigningKey");
-  for (const SigningKey& key : {controller, segment_store}) {
-    if (key.value || is_v1alpha1) continue;
-    context.error(Code::authentication_options, pravega_options_path() / key.option,
-                  "this option is required in operator mode when authentication is enabled", "set this option to the token signing key");
-  }
-  if (controller.value && segment_store.value && *controller.value != *segment_store.value) {
-    context.report(is_v1alpha1 ? Severity::warning : Severity::error, Code::authentication_options,
-                   pravega_options_path() / segment_store.option,
-                   "the segment stores must use the same token signing key as the controllers",
-                   "set this option to the same value as " + std::string(controller.option), Point::value, true);
-  }
+  check_signing_keys(options, Severity::warning, context);
 }
 
 void secrets(const PravegaResource& resource, DecodeContext& context) {
@@ -117,6 +124,15 @@ void auth_handlers(const PravegaResource& resource, DecodeContext& context) {
   if (!plugins || !plugins->auth_handlers || !plugins->auth_handlers->empty()) return;
   context.error(Code::missing_setting, pravega_path<&PravegaSpec::auth_implementations, &AuthImplementations::auth_handlers>(),
                 "the list must contain at least one handler", "add a handler, or remove authImplementations");
+}
+
+void segment_store_plugins(const PravegaResource& resource, DecodeContext& context) {
+  const PluginsSpec& plugins = value_or_empty(pravega_of(resource).plugins);
+  if (!value_or_empty(plugins.segment_stores) || !value_or_empty(plugins.images).empty()) return;
+  if (!value_or_empty(value_or_empty(pravega_of(resource).auth_implementations).auth_handlers).empty()) return;
+  ignored(context, pravega_path<&PravegaSpec::plugins, &PluginsSpec::segment_stores>(),
+          "no plugin is installed, because no plugin image is listed",
+          "list the image in spec.pravega.plugins.images or spec.pravega.authImplementations");
 }
 
 // The word of the operators' own default and of every example.

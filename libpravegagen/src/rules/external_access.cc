@@ -8,8 +8,10 @@
 #include "catalog/properties.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "rules/network_peers.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
+#include "text/kubernetes_names.h"
 #include "text/trim.h"
 #include "value/quantity.h"
 
@@ -28,6 +30,22 @@ ServiceType service_type(const std::optional<std::string>& own, PathMaker own_pa
   return {is_set(access.type) ? *access.type : "LoadBalancer", &field_path<&PravegaClusterSpec::external_access, &ExternalAccess::type>};
 }
 
+template <auto Member>
+FieldPath access_path() {
+  return field_path<&PravegaClusterSpec::external_access, Member>();
+}
+
+// A hint must not expose a cluster more widely than the user intended.
+std::string service_type_hint(const ServiceType& written, bool allows_cluster_ip) {
+  const std::string type = lower_case(written.type);
+  if (type.starts_with("nod")) return set_hint_at(written.path(), "NodePort");
+  if (type.starts_with('l')) return set_hint_at(written.path(), "LoadBalancer");
+  if (type.starts_with("cl"))
+    return allows_cluster_ip ? set_hint_at(written.path(), "ClusterIP")
+                             : "set `spec.externalAccess.enabled: false` for access only from inside the Kubernetes cluster";
+  return set_hint_at(written.path(), "NodePort") + " (or LoadBalancer)";
+}
+
 }  // namespace
 
 // ExternalAccess.withDefaults.
@@ -35,29 +53,45 @@ void disabled_external_access(const PravegaResource& resource, DecodeContext& co
   const ExternalAccess& access = value_or_empty(resource.spec.external_access);
   if (access.enabled.value_or(false)) return;
   const PravegaSpec& pravega = pravega_of(resource);
-  const std::string message = "this field has no effect because spec.externalAccess.enabled is not true";
+  const auto check = [&](bool is_written, PathMaker path) {
+    if (!is_written) return;
+    ignored(context, path(), "this field has no effect because spec.externalAccess.enabled is not true",
+            access.enabled ? "remove this field" : "set `spec.externalAccess.enabled: true`, or remove this field");
+  };
+  check(is_set(access.type), &access_path<&ExternalAccess::type>);
+  check(is_set(access.domain_name), &access_path<&ExternalAccess::domain_name>);
+  check(access.node_ports.has_value(), &access_path<&ExternalAccess::node_ports>);
+  check(access.load_balancer_source_ranges.has_value(), &access_path<&ExternalAccess::load_balancer_source_ranges>);
+  check(is_set(access.load_balancer_class), &access_path<&ExternalAccess::load_balancer_class>);
+  check(is_set(pravega.controller_ext_service_type), &pravega_path<&PravegaSpec::controller_ext_service_type>);
+  check(is_set(pravega.segment_store_ext_service_type), &pravega_path<&PravegaSpec::segment_store_ext_service_type>);
+  check(is_set(pravega.segment_store_load_balancer_ip), &pravega_path<&PravegaSpec::segment_store_load_balancer_ip>);
+  check(equal_ignoring_case(value_or_empty(pravega.segment_store_external_traffic_policy), "Cluster"),
+        &pravega_path<&PravegaSpec::segment_store_external_traffic_policy>);
+  check(!value_or_empty(pravega.controller_svc_annotations).empty(), &pravega_path<&PravegaSpec::controller_svc_annotations>);
+  check(!value_or_empty(pravega.segment_store_svc_annotations).empty(), &pravega_path<&PravegaSpec::segment_store_svc_annotations>);
+}
 
-  if (is_set(access.type)) ignored(context, field_path<&PravegaClusterSpec::external_access, &ExternalAccess::type>(), message);
-  if (is_set(access.domain_name)) {
-    ignored(context, field_path<&PravegaClusterSpec::external_access, &ExternalAccess::domain_name>(), message);
+void service_settings(const PravegaResource& resource, DecodeContext& context) {
+  const ExternalAccess& access = value_or_empty(resource.spec.external_access);
+  if (!value_or_empty(access.enabled)) return;
+  const FieldPath ranges = access_path<&ExternalAccess::load_balancer_source_ranges>();
+  const FieldPath class_name = access_path<&ExternalAccess::load_balancer_class>();
+  check_address_ranges(value_or_empty(access.load_balancer_source_ranges), ranges, context);
+  if (const auto problem = is_set(access.load_balancer_class) ? qualified_name_problem(*access.load_balancer_class) : std::nullopt) {
+    context.error(Code::illegal_label, class_name, "the class " + *problem, "use a name such as service.k8s.aws/nlb");
   }
-  if (is_set(pravega.controller_ext_service_type)) {
-    ignored(context, pravega_path<&PravegaSpec::controller_ext_service_type>(), message);
+  const std::string controller = service_type(pravega_of(resource).controller_ext_service_type, nullptr, access).type;
+  if (access.load_balancer_source_ranges && (controller == "NodePort" || has_node_ports(resource.spec))) {
+    ignored(context, ranges, "source ranges do not restrict Services of type NodePort",
+            "use a firewall, or list the ranges as ipBlock items in networkPolicy.clients of the RenderConfig");
   }
-  if (is_set(pravega.segment_store_ext_service_type)) {
-    ignored(context, pravega_path<&PravegaSpec::segment_store_ext_service_type>(), message);
+  if (is_set(access.load_balancer_class) && controller != "LoadBalancer" && has_node_ports(resource.spec)) {
+    ignored(context, class_name, "this field has no effect, because no Service has the type LoadBalancer");
   }
-  if (is_set(pravega.segment_store_load_balancer_ip)) {
-    ignored(context, pravega_path<&PravegaSpec::segment_store_load_balancer_ip>(), message);
-  }
-  if (equal_ignoring_case(value_or_empty(pravega.segment_store_external_traffic_policy), "Cluster")) {
-    ignored(context, pravega_path<&PravegaSpec::segment_store_external_traffic_policy>(), message);
-  }
-  if (!value_or_empty(pravega.controller_svc_annotations).empty()) {
-    ignored(context, pravega_path<&PravegaSpec::controller_svc_annotations>(), message);
-  }
-  if (!value_or_empty(pravega.segment_store_svc_annotations).empty()) {
-    ignored(context, pravega_path<&PravegaSpec::segment_store_svc_annotations>(), message);
+  if (controller == "ClusterIP" && access.node_ports && (access.node_ports->grpc || access.node_ports->rest)) {
+    ignored(context, access_path<&ExternalAccess::node_ports>(),
+            "grpc and rest have no effect, because the controllers' Service has the type ClusterIP", "remove these two ports");
   }
 }
 
@@ -76,12 +110,12 @@ void service_types(const PravegaResource& resource, DecodeContext& context) {
   if (!is_external(segment_store.type)) {
     context.error(Code::bad_service_type, segment_store.path(),
                   "the segment store Service type must be LoadBalancer or NodePort, got " + quoted(segment_store.type),
-                  set_hint_at(segment_store.path(), "LoadBalancer"));
+                  service_type_hint(segment_store, false));
   }
   if (!is_external(controller.type) && controller.type != "ClusterIP" && !same_place) {
     context.error(Code::bad_service_type, controller.path(),
                   "the controller Service type must be LoadBalancer, NodePort or ClusterIP, got " + quoted(controller.type),
-                  set_hint_at(controller.path(), "LoadBalancer"));
+                  service_type_hint(controller, true));
   }
 }
 

@@ -42,7 +42,7 @@ void check_unused_authentication(const PravegaResource& resource, DecodeContext&
     if (!is_given) return;
     ignored(context, path(),
             std::string(what) + " is not used, because spec.authentication.enabled is not true; the controllers accept every client",
-            "remove this field, or enable authentication in spec.authentication");
+            "enable authentication in spec.authentication, or remove this field");
   };
   using Spec = PravegaClusterSpec;
   check(is_set(given.password_auth_secret), "this Secret",

@@ -10,6 +10,7 @@
 #include "program/address.h"
 #include "resources/kubernetes_version.h"
 #include "resources/object_names.h"
+#include "rules/network_peers.h"
 #include "rules/rule_tools.h"
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
@@ -114,24 +115,54 @@ void check_autoscaling(const Program& program, const RunConfig& config, Diagnost
   }
 }
 
-// Whether the controller has a load balancer of its own: its own type of Service, else the common one, else that.
-bool controller_is_balanced(const PravegaClusterSpec& spec) {
-  const std::string& own = value_or_empty(value_or_empty(spec.pravega).controller_ext_service_type);
+// A component's own Service type overrides the common one. The default is LoadBalancer.
+bool is_balanced(const PravegaClusterSpec& spec, const std::optional<std::string>& own_type) {
+  const std::string& own = value_or_empty(own_type);
   const std::string& common = value_or_empty(value_or_empty(spec.external_access).type);
   const std::string& type = own.empty() ? common : own;
   return type.empty() || type == "LoadBalancer";
 }
 
+// Each segment store that an autoscaler can add has its own Service from the start.
+void check_node_ports(const PravegaResource& resource, std::int32_t stores, Diagnostics& diagnostics) {
+  const NodePorts& ports = value_or_empty(resource.spec.external_access->node_ports);
+  const auto check = [&](std::string_view field, std::optional<std::int32_t> first, std::int64_t count, bool is_taken) {
+    if (!first) return;
+    const std::int64_t last = *first + count - 1;
+    const std::string subject =
+        count > 1 ? concat({"the range ", std::to_string(*first), " to ", std::to_string(last)}) : "port " + std::to_string(*first);
+    const auto add = [&](Severity severity, const char* problem, const char* hint) {
+      diagnostics.add(diagnostic_at(*resource.document, severity, Code::bad_port, FieldPath{"spec", "externalAccess", "nodePorts"} / field,
+                                    subject + problem, hint));
+    };
+    if (is_taken) {
+      add(Severity::error, " is already used by another entry of nodePorts",
+          "choose another port; each segment store uses one port, counted upward from segmentStore");
+    } else if (*first < 30000 || last > 32767) {
+      add(last > 65535 ? Severity::error : Severity::warning,
+          " is not within 30000 to 32767, so an API server with the default node port range rejects the Service",
+          "choose a port within the node port range of your Kubernetes cluster");
+    }
+  };
+  const auto is_of_store = [&](std::optional<std::int32_t> port) {
+    return port && ports.segment_store && *port >= *ports.segment_store && *port - *ports.segment_store < stores;
+  };
+  check("grpc", ports.grpc, 1, is_of_store(ports.grpc));
+  check("rest", ports.rest, 1, is_of_store(ports.rest) || ports.rest == ports.grpc);
+  check("segmentStore", ports.segment_store, stores, false);
+}
+
 // Load balancers cost money, so it is said how many there will be: one for each segment store that there may be, and the
 // controller's.
-void check_load_balancers(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
+void check_external_services(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
   const auto& scaler = value_or_empty(config.spec.autoscaling).segment_store;
   for (const PravegaResource& resource : program.pravega) {
     if (!value_or_empty(value_or_empty(resource.spec.external_access).enabled)) continue;
-    if (rules::has_node_ports(resource.spec)) continue;
     const std::int32_t given = value_or_empty(resource.spec.pravega).segment_store_replicas.value_or(3);
     const std::int32_t stores = scaler && scaler->max ? *scaler->max : given;
+    check_node_ports(resource, stores, diagnostics);
     const PravegaSpec& pravega = pravega_of(resource);
+    if (!is_balanced(resource.spec, pravega.segment_store_ext_service_type)) continue;
     const bool has_one_name = !names::external_name(value_or_empty(pravega.segment_store_svc_annotations)).empty();
     if (stores > 1 && has_one_name && value_or_empty(pravega.segment_store_load_balancer_ip).empty()) {
       diagnostics.add(diagnostic_at(
@@ -142,7 +173,7 @@ void check_load_balancers(const Program& program, const RunConfig& config, Diagn
     diagnostics.add(diagnostic_at(
         *resource.document, Severity::warning, Code::external_access_note, field_path<&PravegaClusterSpec::external_access>(),
         "external access creates Services of type LoadBalancer (" +
-            std::to_string(stores + (controller_is_balanced(resource.spec) ? 1 : 0)) +
+            std::to_string(stores + (is_balanced(resource.spec, pravega.controller_ext_service_type) ? 1 : 0)) +
             " in total); clients inside the Kubernetes cluster also connect to the segment stores through these load balancers"));
   }
 }
@@ -170,6 +201,11 @@ void check_network(const Program& program, const RunConfig& config, Diagnostics&
   if (config.spec.ip_families && *config.spec.ip_families != TextList{"IPv4"}) {
     report(config, Severity::error, Code::not_in_enum, {"spec", "ipFamilies"},
            "the servers use only IPv4, so this list must contain only that family", "set `ipFamilies: [IPv4]`", diagnostics);
+  }
+  if (network.clients || network.metrics) {
+    const Source no_text;
+    DecodeContext context(*config.document, no_text, Mode::hardened, UnknownFields::standard, diagnostics);
+    check_policy_peers(program, network, context);
   }
   const FieldPath path = {"spec", "networkPolicy", "apiServer"};
   const TextList& addresses = value_or_empty(network.api_server);
@@ -234,7 +270,32 @@ void check_advertised_names(const PravegaResource& resource, Diagnostics& diagno
                                            : "set spec.externalAccess.domainName to a domain that ExternalDNS manages"));
 }
 
+void check_dns_names(const PravegaResource& resource, bool has_issuer, Diagnostics& diagnostics) {
+  const PravegaTls& tls = value_or_empty(resource.spec.tls);
+  const auto check = [&](std::string_view field, const std::optional<TextList>& names, const std::optional<std::string>& secret) {
+    if (!names) return;
+    const FieldPath path = FieldPath{"spec", "tls", "dnsNames"} / field;
+    for (std::size_t i = 0; i < names->size(); ++i) {
+      std::string_view name = (*names)[i];
+      if (name.starts_with("*.")) name.remove_prefix(2);
+      if (name.ends_with('.')) name.remove_suffix(1);
+      if (!dns_subdomain_problem(lower_case(name)) && name.find_first_not_of("0123456789.") != std::string_view::npos) continue;
+      diagnostics.add(diagnostic_at(*resource.document, Severity::error, Code::bad_address, path / i,
+                                    quoted((*names)[i]) + " is not a valid DNS name",
+                                    "use a host name without a scheme or port, such as pravega.example.com or \"*.example.com\""));
+    }
+    if (has_issuer && !value_or_empty(secret).empty()) return;
+    diagnostics.add(diagnostic_at(*resource.document, Severity::warning, Code::ignored_value, path,
+                                  "these names have no effect, because no Certificate is generated",
+                                  concat({"set spec.certManager in the RenderConfig and spec.tls.static.", field,
+                                          "Secret; or put the names into your own certificate"})));
+  };
+  check("controller", value_or_empty(tls.dns_names).controller, value_or_empty(tls.static_tls).controller_secret);
+  check("segmentStore", value_or_empty(tls.dns_names).segment_store, value_or_empty(tls.static_tls).segment_store_secret);
+}
+
 void check_certificates(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
+  for (const PravegaResource& resource : program.pravega) check_dns_names(resource, config.spec.cert_manager.has_value(), diagnostics);
   if (!config.spec.cert_manager) return;
   check_issuer_kind(config, diagnostics);
   for (const PravegaResource& resource : program.pravega) check_advertised_names(resource, diagnostics);
@@ -362,7 +423,7 @@ void check_platform(const Program& program, const RunConfig& config, Diagnostics
   check_kubernetes_version(config, diagnostics);
   check_common_texts(config, Mode::hardened, diagnostics);
   check_autoscaling(program, config, diagnostics);
-  check_load_balancers(program, config, diagnostics);
+  check_external_services(program, config, diagnostics);
   check_storage_modes(program, config, diagnostics);
   check_network(program, config, diagnostics);
   check_certificates(program, config, diagnostics);

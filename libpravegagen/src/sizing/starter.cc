@@ -30,7 +30,7 @@ apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
 $namespace$platform  ipFamilies: [IPv4]   # The servers do not support IPv6.
----
+$policies---
 # $zookeeper_role
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
@@ -49,7 +49,7 @@ constexpr std::string_view kStarterZookeeper =
   config:
     maxClientCnxns: 60   # The connection limit for each client IP address on each member.
     fourLetterWords: []   # Commands to allow in addition to conf, cons, crst, envi, mntr, ruok, srvr and stat.
-)";
+$zookeeper_clients)";
 
 constexpr std::string_view kStarterPravega = R"(  persistence: {spec: {resources: {requests: {storage: $member_volume}}}}
 ---
@@ -73,7 +73,7 @@ kind: PravegaCluster
 metadata: {name: $pravega_name}
 spec:
   version: $version   # The image tag.
-  pravega:
+$security  pravega:
     image: {repository: $pravega_image}
     controllerReplicas: $controllers
     controllerResources: {requests: {cpu: $controller_cpu, memory: $controller_memory}, limits: {memory: $controller_memory}}
@@ -108,6 +108,31 @@ constexpr std::string_view kShared = R"(
 
 constexpr std::string_view kLargeLedgers =
     "      bookkeeper.ledger.size.max: \"1073741824\"   # Large ledgers need large volumes, but segment stores restart faster.\n";
+
+constexpr std::string_view kStarterPolicies =
+    R"(  networkPolicy:   # Your network plugin must enforce NetworkPolicies. Otherwise, any pod can read and delete the data.
+    enabled: true
+$pravega_clients    metrics:   # Only these pods can connect to the metrics ports.
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+      podSelector: {matchLabels: {app.kubernetes.io/name: prometheus}}
+)";
+
+constexpr std::string_view kStarterPravegaClients = R"(    clients:   # Only these pods can connect to Pravega.
+    - podSelector: {}   # All pods in the same namespace.
+    # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: my-application}}
+)";
+
+constexpr std::string_view kStarterZookeeperClients = R"(  networkPolicyPeers:   # Only these pods can connect to ZooKeeper.
+  - podSelector: {}   # All pods in the same namespace.
+  # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: my-application}}
+)";
+
+constexpr std::string_view kStarterSecurity =
+    R"(  # FILL IN: without authentication and TLS, every client can read and delete all streams. Create the Secrets as the manual's page
+  # "Authentication and TLS" shows, then uncomment these lines.
+  # authentication: {enabled: true, passwordAuthSecret: users, controllerTokenSecret: servers, segmentStoreTokenSecret: servers}
+  # tls: {static: {controllerSecret: controller-tls, segmentStoreSecret: segment-store-tls}}
+)";
 
 constexpr SizeRow kSizeRows[] = {
     {"about",
@@ -152,6 +177,10 @@ constexpr SizeRow kSizeRows[] = {
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n",
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n"}},
     {"racks", {"", "", ""}},
+    {"policies", {"", kStarterPolicies, kStarterPolicies}},
+    {"pravega_clients", {"", kStarterPravegaClients, kStarterPravegaClients}},
+    {"zookeeper_clients", {"", kStarterZookeeperClients, kStarterZookeeperClients}},
+    {"security", {"", kStarterSecurity, kStarterSecurity}},
 };
 
 struct Storage {
@@ -321,6 +350,7 @@ std::string starter(const StarterChoice& choice, Diagnostics& diagnostics) {
   if (choice.only.empty()) return words.filled(kStarterHead) + words.filled(kStarterPravega);
   words.set("about", "$about_zookeeper");
   words.set("sharing", "");
+  words.set("pravega_clients", "");
   words.set("zookeeper_role",
             "Clients in the same namespace connect to " + std::string(choice.name.empty() ? "zookeeper" : choice.name) + "-client:2181.");
   words.set("log_claim", "dataLogVolumeClaimTemplate: {resources: {requests: {storage: $member_volume}}}");

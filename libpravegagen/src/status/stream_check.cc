@@ -10,6 +10,7 @@
 #include "compare/object_shapes.h"
 #include "compare/own_job.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -20,6 +21,11 @@ constexpr std::int32_t kSeconds = 900;  // as long as a new cluster may take
 // Each step may have been done by an attempt before, so it also takes the answer that it would get then.
 constexpr std::string_view kCheckScript =
 #include "shell/stream-check.sh.inc"
+    ;
+
+constexpr std::string_view kCredentialsScript =
+#include "shell/secret-line.sh.inc"
+#include "shell/stream-check-credentials.sh.inc"
     ;
 
 std::string address(const StreamCheck& check) {
@@ -37,12 +43,16 @@ std::string address(const StreamCheck& check) {
 Value environment(const StreamCheck& check) {
   Value out = Value::list({Value::map({{"name", "CONTROLLER"}, {"value", address(check)}})});
   if (check.credentials.empty()) return out;
-  const auto from_secret = [&](std::string_view name, std::string_view key) {
-    const Value reference = Value::map({{"key", key}, {"name", check.credentials}});
-    out.push_back(Value::map({{"name", name}, {"valueFrom", Value::map({{"secretKeyRef", reference}})}}));
+  const auto add = [&](std::string_view variable, const char* source, const std::string& name, std::string_view key) {
+    const Value reference = Value::map({{"key", key}, {"name", name}, {"optional", true}});
+    if (!name.empty()) out.push_back(Value::map({{"name", variable}, {"valueFrom", Value::map({{source, reference}})}}));
   };
-  from_secret("METHOD", "pravega.client.auth.method");
-  from_secret("TOKEN", "pravega.client.auth.token");
+  add("METHOD", "secretKeyRef", check.credentials, "pravega.client.auth.method");
+  add("TOKEN", "secretKeyRef", check.inline_secret.empty() ? check.credentials : check.inline_secret, "pravega.client.auth.token");
+  add("AUTH_DATA", "secretKeyRef", check.credentials, "segmentstoreauthdata.txt");
+  add("SERVER_OPTIONS", "configMapKeyRef", check.config_map, "JAVA_OPTS");
+  out.push_back(Value::map({{"name", "SECRET_NAME"}, {"value", check.credentials}}));
+  if (check.has_plugin) out.push_back(Value::map({{"name", "HAS_PLUGIN"}, {"value", "true"}}));
   return out;
 }
 
@@ -50,15 +60,16 @@ Value environment(const StreamCheck& check) {
 
 Value stream_check_job(const StreamCheck& check) {
   const Value amounts = Value::map({{"cpu", "100m"}, {"memory", "64Mi"}});
-  Value container = Value::map({{"command", Value::list({"/bin/sh", "-c", kCheckScript})},
-                                {"env", environment(check)},
-                                {"name", "check"},
-                                {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
+  Value container =
+      Value::map({{"command", Value::list({"/bin/sh", "-c", concat({check.credentials.empty() ? "" : kCredentialsScript, kCheckScript})})},
+                  {"env", environment(check)},
+                  {"name", "check"},
+                  {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
   Value spec =
       Value::map({{"activeDeadlineSeconds", kSeconds}, {"backoffLimit", std::int32_t{0}}, {"ttlSecondsAfterFinished", std::int32_t{600}}});
-  Value job =
-      own_job(*check.controller, {check.cluster, "-stream-check", "stream-check", JobRole::client, std::move(container), std::move(spec)})
-          .tree;
+  Value job = own_job(*check.controller,
+                      {check.cluster, "-stream-check", names::kStreamCheckJob, JobRole::client, std::move(container), std::move(spec)})
+                  .tree;
   add_job_metadata(check.job_metadata, JobRole::client, *member_at(job, "spec.template"));
   return job;
 }

@@ -15,9 +15,12 @@ struct StreamCheck {
   const ComparedObject* controller = nullptr;  // its Deployment: image, accounts of users and the like are taken from it
   const ComparedObject* service = nullptr;     // what clients of the controller connect to
   bool tls = false;
-  std::string credentials;  // a Secret with the keys pravega.client.auth.method and pravega.client.auth.token; empty:
-                            // none are asked for
   Value job_metadata = {};  // See Platform::job_metadata.
+  // These are the sources of the segment stores' credentials. They are empty without authentication.
+  std::string credentials = {};    // The Secret with the method and the token.
+  std::string inline_secret = {};  // The generated Secret, if the token is an option.
+  std::string config_map = {};     // The ConfigMap with the JVM options.
+  bool has_plugin = false;
 };
 
 [[nodiscard]] Value stream_check_job(const StreamCheck& check);

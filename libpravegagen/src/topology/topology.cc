@@ -57,7 +57,10 @@ class TopologyMaker {
   }
 
   Topology make() {
-    topology_.parts.push_back({Role::clients, "Clients", "in any namespace", "", "", "", "", {}, {}, {}});
+    const bool is_exposed = std::ranges::count(run_.graph.nodes, pvg::Role::external_service, &Node::role) > 0;
+    const char* clients = is_exposed ? "also outside the cluster" : "in any namespace";
+    if (run_.has_listed_clients) clients = "in networkPolicy.clients";
+    topology_.parts.push_back({Role::clients, "Clients", clients, "", "", "", "", {}, {}, {}});
     groups_.emplace_back();
     for (const PravegaModel& pravega : run_.model.pravega) {
       add(Role::controller, "Controllers", Component::controller, pravega.controller.workload);

@@ -70,6 +70,7 @@ struct Run {
   const Model& model;  // with the network policies of its workloads, whether they are rendered or not
   const Graph& graph;
   const std::vector<survival::NamedStack>& stacks;
+  bool has_listed_clients = false;  // NetworkPolicies admit only the clients that the RenderConfig lists.
 };
 
 [[nodiscard]] std::string_view role_name(Role role);  // "segmentStore"

@@ -64,6 +64,24 @@ spec:
                   enabled:
                     default: false
                     type: boolean
+                  loadBalancerClass:
+                    type: string
+                  loadBalancerSourceRanges:
+                    items:
+                      type: string
+                    type: array
+                  nodePorts:
+                    properties:
+                      grpc:
+                        format: int32
+                        type: integer
+                      rest:
+                        format: int32
+                        type: integer
+                      segmentStore:
+                        format: int32
+                        type: integer
+                    type: object
                   type:
                     type: string
                 type: object
@@ -1710,6 +1728,8 @@ spec:
                         items:
                           type: string
                         type: array
+                      segmentStores:
+                        type: boolean
                     type: object
                   rollbacktimeout:
                     default: 10
@@ -4360,6 +4380,17 @@ spec:
                 type: array
               tls:
                 properties:
+                  dnsNames:
+                    properties:
+                      controller:
+                        items:
+                          type: string
+                        type: array
+                      segmentStore:
+                        items:
+                          type: string
+                        type: array
+                    type: object
                   static:
                     properties:
                       caBundle:

@@ -137,6 +137,162 @@ spec:
                     type: array
                     items:
                       type: string
+                  clients:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        podSelector:
+                          type: object
+                          properties:
+                            matchExpressions:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - DoesNotExist
+                                    - Exists
+                                    - In
+                                    - NotIn
+                                  values:
+                                    type: array
+                                    items:
+                                      type: string
+                                x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - key
+                                - operator
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                                nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                        namespaceSelector:
+                          type: object
+                          properties:
+                            matchExpressions:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - DoesNotExist
+                                    - Exists
+                                    - In
+                                    - NotIn
+                                  values:
+                                    type: array
+                                    items:
+                                      type: string
+                                x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - key
+                                - operator
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                                nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                        ipBlock:
+                          type: object
+                          properties:
+                            cidr:
+                              type: string
+                            except:
+                              type: array
+                              items:
+                                type: string
+                          required:
+                          - cidr
+                  metrics:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        podSelector:
+                          type: object
+                          properties:
+                            matchExpressions:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - DoesNotExist
+                                    - Exists
+                                    - In
+                                    - NotIn
+                                  values:
+                                    type: array
+                                    items:
+                                      type: string
+                                x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - key
+                                - operator
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                                nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                        namespaceSelector:
+                          type: object
+                          properties:
+                            matchExpressions:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - DoesNotExist
+                                    - Exists
+                                    - In
+                                    - NotIn
+                                  values:
+                                    type: array
+                                    items:
+                                      type: string
+                                x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - key
+                                - operator
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                                nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                        ipBlock:
+                          type: object
+                          properties:
+                            cidr:
+                              type: string
+                            except:
+                              type: array
+                              items:
+                                type: string
+                          required:
+                          - cidr
               monitoring:
                 type: object
                 properties:

@@ -26,6 +26,7 @@ CONTEXTS = {
     PK + ".externalAccess.type": EXTERNAL,
     PRAVEGA + ".segmentStoreExternalTrafficPolicy": EXTERNAL,
     PRAVEGA + ".authImplementations": {PRAVEGA + ".authImplementations.authHandlers": [{"image": "auth:1", "source": "/auth.jar"}]},
+    PRAVEGA + ".plugins": {PRAVEGA + ".plugins.images": ["auth:1"]},
     PRAVEGA + ".metrics": {PRAVEGA + ".metrics": {}},
     STORAGE + ".filesystem.nfs": {STORAGE + ".filesystem.nfs": {"server": "nfs", "path": "/data"}},
     STORAGE + ".s3": {STORAGE + ".s3": {"bucket": "streams", "credentialsSecret": "keys"}},
@@ -218,6 +219,31 @@ def zookeeper_clients():
     return f"{'all' if allows_everyone({}) else 'no other'} clients; or {outside}, if the client port is exposed outside the Kubernetes cluster"
 
 
+def policy_peers(component, port, settings=None):
+    """Describes the peers of the last ingress rule for the port."""
+    policies = {CONFIG + ".networkPolicy": {"enabled": True, "apiServer": ["10.0.0.1/32"]}, BK + ".metrics": {}, PRAVEGA + ".metrics": {}}
+    rules = render(policies | (settings or {}))[component]["networkPolicy"]["spec"]["ingress"]
+    *_, rule = (rule for rule in rules if any(one["port"] == port for one in rule["ports"]))
+    if "from" not in rule:
+        return "all addresses"
+    (peer,) = rule["from"]
+    assert peer["namespaceSelector"] == {}
+    labels = [f"`{key}: {value}`" for key, value in peer.get("podSelector", {}).get("matchLabels", {}).items()]
+    return f"only those labeled {labels[0]}" if labels else "pods in all namespaces"
+
+
+def access_defaults():
+    service = render(EXTERNAL)["controller"]["externalService"]["spec"]
+    (scrapers,) = {policy_peers("bookie", 8080), policy_peers("controller", 10080, {CONFIG + ".networkPolicy.clients": []})}
+    return {
+        CONFIG + ".networkPolicy.clients": f"{policy_peers('controller', 9090)}; with external access, {policy_peers('controller', 9090, EXTERNAL)}",
+        CONFIG + ".networkPolicy.metrics": f"{policy_peers('zookeeper', 7000)}; for bookies and controllers, {scrapers}",
+        PK + ".externalAccess.nodePorts": service["ports"][0].get("nodePort", "ports that Kubernetes assigns"),
+        PK + ".externalAccess.loadBalancerSourceRanges": service.get("loadBalancerSourceRanges", "all addresses"),
+        PK + ".externalAccess.loadBalancerClass": service.get("loadBalancerClass", "the default implementation of the Kubernetes cluster"),
+    }
+
+
 def prose_defaults():
     """Returns {path: text} for the defaults that are not literals. Each text is derived from rendered objects."""
     tier2 = render()["longTermStorage"]["claim"]
@@ -261,6 +287,7 @@ def prose_defaults():
         ZK + ".persistence.dataLogVolumeClaimTemplate": switch("zookeeper", "dataLogDir=/datalog", {ZK + ".persistence.dataLogVolumeClaimTemplate": {}},
                                                                "the transaction log is stored on the data volume"),
         ZK + ".networkPolicyPeers": zookeeper_clients(),
+        **access_defaults(),
         ZK + ".pod.affinity": stateful_affinity("zookeeper", "server"),
         ZK + ".pod.topologySpreadConstraints": f"{zone_spread()} spread across zones "
                                                f"({zone_spread({CONFIG + '.zones': ['a', 'b', 'c']})} if RenderConfig `zones` is set)",
