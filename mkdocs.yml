@@ -34,6 +34,7 @@ nav:
   - Getting started:
       - Installation: packaging.md
       - Quickstart: tutorial.md
+      - Connect an application: clients.md
       - Concepts: concepts.md
       - Example gallery: examples/gallery/README.md
       - Playground: playground.md

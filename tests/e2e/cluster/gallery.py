@@ -201,9 +201,7 @@ ENTRIES = {
     "three-zones": Entry(zones, nodes=6),
     "scheduling": Entry(node_pool, nodes=6),
     "service-accounts": Entry(service_accounts),
-    # The nodes have no plugin image, so the init container copies a file that is not a JAR from Pravega's image.
-    "plugins": Entry(users, (("PravegaCluster.spec.pravega.authImplementations.authHandlers="
-                             '[{image: "pravega/pravega:0.13.0", source: /etc/hosts}]'),)),
+    "plugins": Entry(users),
     "busy": Entry(settings=("ZookeeperCluster.spec.replicas=3", "BookkeeperCluster.spec.replicas=4", "BookkeeperCluster.spec.resources={}",
                             "PravegaCluster.spec.pravega.segmentStoreResources={}", "RenderConfig.spec.autoscaling.segmentStore.min=2",
                             "PravegaCluster.spec.pravega.controllerReplicas=1")),

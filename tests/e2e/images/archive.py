@@ -11,6 +11,7 @@ import hashlib
 import io
 import json
 import pathlib
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -26,6 +27,7 @@ COMMON = ("libc-bin", "libstdc++6", "zlib1g")
 GNU = ("bash", "coreutils", "dash", "findutils", "grep", "hostname", "mawk", "procps", "sed", "util-linux")
 JAVA_17 = pathlib.Path("/usr/lib/jvm/java-17-openjdk-amd64")
 PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+PLUGIN = HERE.parents[2] / "examples/token-plugin"
 ZOOKEEPER_HOME = "/apache-zookeeper-bin"
 BOOKIE_DEFAULTS = {"httpServerClass": "org.apache.bookkeeper.http.vertx.VertxHttpServer", "zkTimeout": "10000"}
 
@@ -128,6 +130,20 @@ def server_layer(layer: Layer, image: Image, store: Store) -> None:
         layer.tree(store.classes / "client", "opt/classes")
 
 
+def plugin_instruction(keyword: str) -> str:
+    (line,) = (line for line in (PLUGIN / "Containerfile").read_text().splitlines() if line.startswith(f"{keyword} "))
+    return line.removeprefix(f"{keyword} ")
+
+
+def plugin_layer(layer: Layer) -> None:
+    """Builds the example plugin with Maven, and copies it as its Containerfile does."""
+    source, destination = plugin_instruction("COPY").split()
+    with tempfile.TemporaryDirectory() as project:
+        shutil.copytree(PLUGIN, project, dirs_exist_ok=True, ignore=shutil.ignore_patterns("target"))
+        subprocess.run(["mvn", "-B", "-q", "-ntp", "-f", project, "package"], check=True)
+        layer.copy(pathlib.Path(project, source), destination)
+
+
 def main() -> None:
     output, busybox = map(pathlib.Path, sys.argv[1:])
     store, bases = Store(functools.partial(print, flush=True)), base_layers(busybox)
@@ -157,6 +173,8 @@ def main() -> None:
                 manifest.append({"Config": name, "RepoTags": [tag], "Layers": [one.path.name for one in stack]})
 
         add_image(Image("", ("test/pause:1",), ("gnu",), entrypoint=("/bin/sleep", "infinity")))
+        add_image(Image("", ("registry.example.com/token-plugin:1.0",), ("busybox",), entrypoint=tuple(json.loads(plugin_instruction("ENTRYPOINT")))),
+                  layer("plugin", plugin_layer))
         for image in IMAGES:
             add_image(image, layer("+".join(image.packages), functools.partial(tools_layer, packages=image.packages)),
                       layer(image.profile, functools.partial(server_layer, image=image, store=store)))

@@ -99,7 +99,7 @@
         <dependency>
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
-          <version>2.10.5.1</version>
+          <version>2.14.1</version>
         </dependency>
       </dependencies>
     </profile>
