@@ -16,8 +16,11 @@ void ObjectSplitter::feed(std::string_view piece, std::vector<TextPart>& parts) 
   for (const char c : piece) {
     if (text_.empty() || text_ == kMark) {
       if (is_json_whitespace(c)) {
-        indent_ = c == '\n' ? std::string() : indent_ + c;
-        if (c == '\n') ++line_;
+        indent_ += c;
+        if (c == '\n') {
+          indent_.clear();
+          ++line_;
+        }
         continue;
       }
       first_line_ = line_;
