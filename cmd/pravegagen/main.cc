@@ -18,26 +18,46 @@
 
 namespace cli {
 
+namespace {
+
+struct CommandGroup {
+  std::string_view title;
+  std::vector<Command (*)()> commands;
+};
+
+std::vector<CommandGroup> command_groups() {
+  return {
+      {"Everyday commands", {init_command, validate_command, render_command, apply_command, status_command, explain_command}},
+      {"Review commands", {diff_command, plan_command, lint_command, graph_command, images_command, verify_command, default_command}},
+      {"Lifecycle and migration commands", {teardown_command, guard_command, adopt_command, convert_command, explain_modes_command}},
+      {"Integration commands", {fn_command, parameters_command, schema_command, crd_command, jsonnet_command}},
+      {"Other commands", {completion_command, man_command, version_command}},
+  };
+}
+
+}  // namespace
+
 std::vector<Command> all_commands() {
-  std::vector<Command> commands = {init_command(),   render_command(), validate_command(),   default_command(),    convert_command(),
-                                   lint_command(),   graph_command(),  images_command(),     verify_command(),     diff_command(),
-                                   plan_command(),   apply_command(),  teardown_command(),   guard_command(),      status_command(),
-                                   adopt_command(),  fn_command(),     parameters_command(), explain_command(),    explain_modes_command(),
-                                   schema_command(), crd_command(),    jsonnet_command(),    completion_command(), man_command(),
-                                   version_command()};
-  for (Command& command : commands) add_derived_options(command);
+  std::vector<Command> commands;
+  for (const CommandGroup& group : command_groups()) {
+    for (const auto make : group.commands) add_derived_options(commands.emplace_back(make()));
+  }
   return commands;
 }
 
 namespace {
 
-std::string overview(const std::vector<Command>& commands) {
+std::string overview() {
   std::string out =
       "Usage: pravegagen COMMAND [OPTION]... [FILE|DIR|-]...\n"
       "\n";
-  out.append(wrapped(kPurpose)).append("\nCommands:\n");
-  for (const Command& command : commands) {
-    out.append("  ").append(command.name).append(15 - command.name.size(), ' ').append(command.summary).append("\n");
+  out.append(wrapped(kPurpose));
+  for (const CommandGroup& group : command_groups()) {
+    out.append("\n").append(group.title).append(":\n");
+    for (const auto make : group.commands) {
+      const Command command = make();
+      out.append("  ").append(command.name).append(15 - command.name.size(), ' ').append(command.summary).append("\n");
+    }
   }
   out +=
       "\n"
@@ -86,7 +106,7 @@ int run(std::vector<std::string> words) {
     name = words.front();
     words = {"--help"};
   }
-  if (name == "help" || name == "--help" || name == "-h") return print(overview(commands));
+  if (name == "help" || name == "--help" || name == "-h") return print(overview());
   if (name == "--version") name = "version";
   if (name == "__complete") return print(plugin_completions(commands, words));
   const auto found = std::find_if(commands.begin(), commands.end(), [&](const Command& c) { return c.name == name; });

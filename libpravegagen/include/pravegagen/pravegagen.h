@@ -136,7 +136,7 @@ typedef struct pvg_options {
    */
   const char *const *settings;
   size_t setting_count;         /**< The number of settings. */
-  int32_t old_mode;             /**< The pvg_mode of the old inputs in a comparison. 0 means the mode of the new inputs. */
+  int32_t old_mode;             /**< The pvg_mode of the old inputs. 0 means `mode`, else their own mode, else that of the new inputs. */
   int32_t claims;               /**< If not 0, pvg_render() also collects the claims for pvg_result_claim(). */
   pvg_overlay_function overlay; /**< Applies overlays. If NULL, an input that lists overlays is an error. */
   void *overlay_context;        /**< Passed to the overlay callback. */
