@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // The pravegagen command. It runs the CLI's WebAssembly module and provides the operations that cmd/pravegagen/wasm/launcher.h lists.
+import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { sep } from "node:path";
 import { isatty } from "node:tty";
@@ -8,8 +9,28 @@ import { setFlagsFromString } from "node:v8";
 /** @param {fs.BigIntStats} facts */
 const status = (facts) => `${facts.mode} ${BigInt.asUintN(64, facts.dev)} ${BigInt.asUintN(64, facts.ino)}`;
 
+/** @param {string} settings @param {Buffer} bytes */
+function kubectl(settings, bytes) {
+  const [size, timeout, captures] = settings.split(" ").map(Number);
+  const done = spawnSync("kubectl", bytes.toString("utf8", 0, size).split("\0").slice(0, -1), {
+    input: bytes.subarray(size),
+    stdio: ["pipe", "pipe", captures ? "pipe" : "inherit"],
+    env: { ...process.env, KUBERC: "off" },
+    timeout,
+    killSignal: "SIGKILL",
+    maxBuffer: Infinity,
+  });
+  // If kubectl exits before it has read its input, its exit code reports the problem.
+  if (done.error && done.status === null) throw done.error;
+  return Buffer.concat([Buffer.from(`${done.status ?? 1} ${done.stdout.length}\n`), done.stdout, done.stderr ?? Buffer.alloc(0)]);
+}
+
+/** @type {Buffer[]} */
+const undelivered = [];
+
 /** @type {Record<string, (first: string, second: Buffer) => unknown>} */
 const operations = {
+  again: () => undelivered.pop(),
   arguments: () => process.argv.slice(2),
   getenv: (name) => (name in process.env ? [process.env[name]] : []),
   separator: () => sep,
@@ -29,6 +50,7 @@ const operations = {
   },
   close: (descriptor) => fs.closeSync(Number(descriptor)),
   isatty: (descriptor) => Number(isatty(Number(descriptor))),
+  columns: () => process.stderr.columns,
   stat: (path) => status(fs.statSync(path, { bigint: true })),
   lstat: (path) => status(fs.lstatSync(path, { bigint: true })),
   list: (path) => fs.readdirSync(path),
@@ -39,6 +61,7 @@ const operations = {
   rename: (path, target) => fs.renameSync(path, `${target}`),
   chmod: (path, mode) => fs.chmodSync(path, Number(mode)),
   umask: (mask) => process.umask(Number(mask)),
+  kubectl,
 };
 
 /** @param {number} request @param {number} size @param {number} answer @param {number} capacity */
@@ -59,6 +82,7 @@ function call(request, size, answer, capacity) {
   if (Array.isArray(result)) result = result.map((item) => `${item}\0`).join("");
   const bytes = result instanceof Buffer ? result : Buffer.from(`${result ?? ""}`);
   if (bytes.length <= capacity) new Uint8Array(exports.memory.buffer).set(bytes, answer >>> 0);
+  else undelivered.push(bytes);
   return sign * bytes.length;
 }
 

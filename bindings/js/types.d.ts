@@ -24,7 +24,7 @@ export interface Options {
   strict?: boolean;
   /** Jsonnet file that patches the rendered manifests. It is applied after the overlays listed in the RenderConfig. */
   overlay?: string[];
-  /** Mode in which the previous input was rendered. One of hardened or operator. The default is the mode of the new input; the mode in the previous RenderConfig is ignored. Allowed values: hardened, operator. */
+  /** Mode in which the previous input was rendered. One of hardened or operator. The default is --mode, then the mode in the previous RenderConfig, then the mode of the new input. Allowed values: hardened, operator. */
   "old-mode"?: "hardened" | "operator" | null;
   /** Override a field of the previous input. The syntax is KIND[/NAME].path=value. */
   "old-set"?: string[];

@@ -19,17 +19,39 @@ class Launcher(unittest.TestCase):
         self.work = pathlib.Path(directory.name)
 
     def run_tool(self, *words, **environment):
-        return subprocess.run([TOOL, *words], cwd=self.work, env={**os.environ, **environment}, capture_output=True, check=False)
+        return subprocess.run([TOOL, *words], cwd=self.work, env={**os.environ, **environment}, capture_output=True, timeout=300, check=False)
 
     def test_missing_features_name_the_native_build(self):
         (self.work / "a.jsonnet").write_text("{}")
-        for words in (["apply", INPUT], ["teardown", "--apply", INPUT], ["status"], ["plan", "--from-cluster", INPUT],
-                      ["diff", "--from-cluster", INPUT], ["status", "--watch", "--live", INPUT, INPUT], ["jsonnet", "a.jsonnet"],
+        for words in (["status", "--watch", "--live", INPUT, INPUT], ["jsonnet", "a.jsonnet"],
                       ["render", "--overlay=a.jsonnet", INPUT], ["render", "--overlay=a.jsonnet", "--fleet", INPUT.parent / "gallery", "--out=out"]):
             with self.subTest(words):
                 done = self.run_tool(*words)
                 self.assertEqual((done.returncode, done.stdout), (2, b""))
                 self.assertIn(b"requires the native build", done.stderr)
+
+    def run_with_kubectl(self, script, *words):
+        kubectl = self.work / "kubectl"
+        kubectl.write_text('#!/bin/sh\ncase $* in *config*) echo \'{"contexts": [{"name": "test"}]}\'; exit ;; esac\n' + script)
+        kubectl.chmod(0o755)
+        return self.run_tool(*words, PATH=f"{self.work}:{os.environ['PATH']}")
+
+    def test_kubectl_runs_once_although_its_output_is_large(self):
+        done = self.run_with_kubectl('echo "$KUBERC $*" >>calls; head -c 3000000 /dev/zero | tr "\\0" " "; echo denied >&2; exit 1', "status", "--context=a;b c")
+        self.assertEqual((done.returncode, done.stderr.splitlines()[0]), (4, b"denied"))
+        self.assertRegex((self.work / "calls").read_text(), r"^off get .* --context=a;b c -n default\n$")
+
+    def test_apply_sends_manifests_and_reports_a_rejection(self):
+        empty = '{"apiVersion": "v1", "kind": "List", "items": []}'
+        done = self.run_with_kubectl(f"case $1 in apply) cat >sent; echo denied >&2; exit 1 ;; esac; echo '{empty}'", "apply", "--yes", INPUT)
+        self.assertEqual(done.returncode, 4, done.stderr)
+        self.assertRegex(done.stderr, rb"(?s)denied.*stopped in stage 1 of \d+: .*run the same command again")
+        self.assertIn('"kind":"ServiceAccount"', (self.work / "sent").read_text())
+
+    def test_apply_kills_kubectl_at_the_timeout(self):
+        done = self.run_with_kubectl("exec sleep 600", "apply", "--yes", "--timeout=2s", INPUT)
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertIn(b"timed out after 2s", done.stderr)
 
     def test_a_second_run_is_fast(self):
         """CPU time is measured, because other tests run at the same time."""

@@ -20,7 +20,7 @@ A pipeline or `|| true` hides the exit code of pravegagen, so the runner records
 that of the section "exit". exit-codes.txt, next to the directory of cases, lists the codes of all other cases. --update rewrites it.
 
 With --launcher, PRAVEGAGEN is the command that pip or npm installs. A case is skipped if launcher_obstacle() names a reason, or if it uses
-kubectl or Jsonnet and the command answers that this requires the native build.
+--watch or Jsonnet and the command answers that this requires the native build.
 """
 import difflib
 import os
@@ -35,7 +35,7 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 CASES = os.path.join(HERE, "cases")
 HEADS = ("file", "stdin", "run", "exit", "stdout", "stderr", "after", "limited")
-NATIVE_FEATURE = re.compile(r"kubectl|jsonnet|overlay|pravegagen (apply|status)|--apply|--from-cluster")
+NATIVE_FEATURE = re.compile(r"jsonnet|overlay|--watch")
 NATIVE_ONLY = "requires the native build"
 CODES = ("non-zero exit codes of pravegagen", "")
 # These cases need the file or the process ID of the command itself, so their exit codes are not recorded.

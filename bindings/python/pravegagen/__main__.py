@@ -4,6 +4,7 @@ from __future__ import annotations
 import errno
 import os
 import signal
+import subprocess
 import sys
 import time
 from typing import Any, Callable
@@ -28,7 +29,21 @@ def _status(facts: os.stat_result) -> str:
     return f"{facts.st_mode} {facts.st_dev} {facts.st_ino % 2**64}"
 
 
+def _kubectl(settings: str, data: bytes) -> bytes:
+    size, milliseconds, captures = map(int, settings.split())
+    try:
+        done = subprocess.run(["kubectl", *map(os.fsdecode, data[:size].split(b"\0")[:-1])], input=data[size:], stdout=subprocess.PIPE,
+                              stderr=subprocess.PIPE if captures else None, env={**os.environ, "KUBERC": "off"},
+                              timeout=milliseconds / 1000, check=False)
+    except subprocess.TimeoutExpired:
+        raise OSError(errno.ETIMEDOUT, "") from None
+    return b"%d %d\n%b%b" % (done.returncode, len(done.stdout), done.stdout, done.stderr or b"")
+
+
+_undelivered: list[bytes] = []
+
 _OPERATIONS: dict[str, Callable[[str, bytes], Any]] = {
+    "again": lambda _, __: _undelivered.pop(),
     "arguments": lambda _, __: sys.argv[1:],
     "getenv": lambda name, _: [os.environ[name]] if name in os.environ else [],
     "separator": lambda _, __: os.sep,
@@ -40,6 +55,7 @@ _OPERATIONS: dict[str, Callable[[str, bytes], Any]] = {
     "write": lambda descriptor, data: _transfer(descriptor, "wb", data),
     "close": lambda descriptor, _: os.close(int(descriptor)),
     "isatty": lambda descriptor, _: int(os.isatty(int(descriptor))),
+    "columns": lambda _, __: os.get_terminal_size(2).columns,
     "stat": lambda path, _: _status(os.stat(path)),
     "lstat": lambda path, _: _status(os.lstat(path)),
     "list": lambda path, _: os.listdir(path),
@@ -50,6 +66,7 @@ _OPERATIONS: dict[str, Callable[[str, bytes], Any]] = {
     "rename": lambda path, target: os.replace(path, os.fsdecode(target)),
     "chmod": lambda path, mode: os.chmod(path, int(mode)),
     "umask": lambda mask, _: os.umask(int(mask)),
+    "kubectl": _kubectl,
 }
 
 
@@ -65,7 +82,9 @@ def _call(caller: wasmtime.Caller, request: int, size: int, answer: int, capacit
     if isinstance(result, list):
         result = "".join(f"{item}\0" for item in result)
     data = result if isinstance(result, bytes) else os.fsencode("" if result is None else str(result))
-    if 0 < len(data) <= capacity:
+    if len(data) > capacity:
+        _undelivered.append(data)
+    elif data:
         memory.write(caller, data, answer)
     return sign * len(data)
 

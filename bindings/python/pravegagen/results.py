@@ -20,7 +20,7 @@ class Options(TypedDict, total=False):
     unknown_fields: Optional[str]  #: How to handle fields that are not in the schema. One of error, warn, prune (also a warning) or keep (no message). By default, an unknown field is a warning inside an embedded Kubernetes type and an error elsewhere. Allowed values: error, warn, prune, keep.
     strict: Optional[bool]  #: Treat warnings as errors.
     overlay: Optional[Sequence[str]]  #: Jsonnet file that patches the rendered manifests. It is applied after the overlays listed in the RenderConfig.
-    old_mode: Optional[str]  #: Mode in which the previous input was rendered. One of hardened or operator. The default is the mode of the new input; the mode in the previous RenderConfig is ignored. Allowed values: hardened, operator.
+    old_mode: Optional[str]  #: Mode in which the previous input was rendered. One of hardened or operator. The default is --mode, then the mode in the previous RenderConfig, then the mode of the new input. Allowed values: hardened, operator.
     old_settings: Optional[Sequence[str]]  #: Override a field of the previous input. The syntax is KIND[/NAME].path=value.
     claims: Optional[bool]  #: Also return the names, storage locations, ZooKeeper paths and addresses that each cluster needs exclusively.
     summary: Optional[bool]  #: Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests.

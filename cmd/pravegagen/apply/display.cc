@@ -1,6 +1,5 @@
 #include "apply/display.h"
 
-#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -8,6 +7,7 @@
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "io/files.h"
+#include "io/platform.h"
 #include "text/printable.h"
 #include "text/trim.h"
 
@@ -23,8 +23,8 @@ bool can_redraw_terminal() {
 // A line that wraps cannot be erased, so it is cut to the width of the terminal.
 std::string cut_to_terminal(std::string_view line) {
   constexpr std::size_t kDefaultWidth = 80;
-  winsize size = {};
-  const std::size_t width = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : kDefaultWidth;
+  const std::size_t reported = terminal_columns();
+  const std::size_t width = reported > 0 ? reported : kDefaultWidth;
   std::string out;
   for (std::size_t offset = 0, columns = 0; offset < line.size();) {
     const pvg::PrintedUnit unit = pvg::printed_unit(line, offset);

@@ -18,6 +18,7 @@
 #include "io/admission.h"
 #include "io/inputs.h"
 #include "io/old_state.h"
+#include "io/platform.h"
 #include "operations/stages.h"
 #include "printers/stage_text.h"
 #include "text/printable.h"
@@ -223,13 +224,14 @@ int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
   pravegagen::Options options = compile_options(arguments);
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  try {
-    return plan_and_run_inputs(arguments, teardown, session, inputs, std::move(options));
-  } catch (const Stopped& stop) {
-    print_note(stop.what());
+  const auto body = [&] { return plan_and_run_inputs(arguments, teardown, session, inputs, std::move(options)); };
+  return exit_code_of(body, [](const std::exception& problem) -> std::optional<int> {
+    const auto* stop = dynamic_cast<const Stopped*>(&problem);
+    if (stop == nullptr) return std::nullopt;
+    print_note(stop->what());
     raise_caught_signal();
-    return stop.code();
-  }
+    return stop->code();
+  });
 }
 
 }  // namespace cli

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "apply/transport.h"
+#include "io/platform.h"
 #include "operations/live_fields.h"
 #include "text/trim.h"
 
@@ -122,14 +123,21 @@ void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_p
     const std::string position = std::to_string(integer_at(stage, {"number"})) + " of " + std::to_string(items(at(plan, "stages")).size());
     if (std::exchange(previous, position) != position) session.display().begin_stage("Stage " + position + ": " + stage_heading(stage));
     session.display().begin_step(execution.tasks().front().action.what);
-    try {
+    const auto run_task = [&] {
       TaskRunner(session, policy, known).run(execution);
-    } catch (const Stopped& stop) {
+      return kSuccess;
+    };
+    const auto name_stage = [&](const std::exception& problem) -> std::optional<int> {
+      const auto* stop = dynamic_cast<const Stopped*>(&problem);
+      if (stop == nullptr) return std::nullopt;
       session.display().end_step(false);
-      throw Stopped(stop.code(),
-                    "stopped in stage " + position + ": " + stop.what() + "\nTo continue, run the same command again." +
-                        (at(stage, "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input."));
-    }
+      // The WebAssembly build stores the new exception in place of the old one.
+      const ExitCode code = stop->code();
+      const std::string message = "stopped in stage " + position + ": " + stop->what() + "\nTo continue, run the same command again." +
+                                  (at(stage, "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input.");
+      throw Stopped(code, message);
+    };
+    static_cast<void>(exit_code_of(run_task, name_stage));
     session.display().end_step(true);
   }
 }

@@ -1,14 +1,13 @@
 #include "apply/session.h"
 
 #include <algorithm>
-#include <csignal>
 #include <cstdlib>
-#include <thread>
 #include <utility>
 
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "io/platform.h"
 #include "value/reader.h"
 
 namespace cli {
@@ -20,10 +19,6 @@ constexpr std::chrono::seconds kCallLimit(90);
 constexpr std::chrono::seconds kProbeLimit(15);
 constexpr std::chrono::minutes kReconnectLimit(2);
 
-volatile std::sig_atomic_t caught_signal = 0;
-
-void note_signal(int number) { caught_signal = number; }
-
 }  // namespace
 
 pvg::Value parse_json(std::string text) {
@@ -33,19 +28,6 @@ pvg::Value parse_json(std::string text) {
   if (diagnostics.has_errors())
     throw Stopped(kCannotReadOrWrite, "cannot parse the output of kubectl: " + diagnostics.all().front().message);
   return documents.empty() ? pvg::Value() : std::move(documents.front().root);
-}
-
-void catch_signals() {
-  for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
-    // A signal that the caller ignores, as nohup does, stays ignored.
-    if (std::signal(number, note_signal) == SIG_IGN) std::signal(number, SIG_IGN);
-  }
-}
-
-void raise_caught_signal() {
-  if (caught_signal == 0) return;
-  std::signal(caught_signal, SIG_DFL);
-  std::raise(caught_signal);
 }
 
 Session::Session(const Arguments& arguments, Display& display)
@@ -134,7 +116,7 @@ void Session::sleep(Clock::duration duration) {
   for (const Clock::time_point end = Clock::now() + duration; Clock::now() < end;) {
     stop_if_required();
     display_.redraw();
-    std::this_thread::sleep_for(kSlice);
+    sleep_for(kSlice);
   }
 }
 
@@ -148,24 +130,25 @@ Session::Reply Session::call(std::string_view namespace_, Words words, std::stri
   stop_if_required();
   if (namespace_.empty()) namespace_ = default_namespace_;
   Reply reply;
-  const Clock::time_point start = Clock::now();
   KubectlCall kubectl{std::move(words), [&](std::string_view bytes) { reply.output += bytes; }};
   if (captures_errors) kubectl.take_errors = [&](std::string_view bytes) { reply.errors += bytes; };
   kubectl.input = input;
+  if (limit) kubectl.deadline = Clock::now() + *limit;
+  if (has_timeout()) kubectl.deadline = std::min(kubectl.deadline, deadline_);
   kubectl.keep_waiting = [&] {
     display_.redraw();
-    return !must_stop() && (!limit || Clock::now() - start < *limit);
+    return !has_caught_signal();
   };
   reply.failure = connection_.run(namespace_, std::move(kubectl));
   if (reply.failure) stop_if_required();
   return reply;
 }
 
-bool Session::must_stop() const { return caught_signal != 0 || (has_timeout() && Clock::now() >= deadline_); }
+bool Session::must_stop() const { return has_caught_signal() || (has_timeout() && Clock::now() >= deadline_); }
 
 void Session::stop_if_required() const {
   if (!must_stop()) return;
-  if (caught_signal != 0) throw Stopped(kDifferences, "interrupted");
+  if (has_caught_signal()) throw Stopped(kDifferences, "interrupted");
   const std::string message = "timed out after " + duration_text(timeout_);
   throw is_disconnected_ ? Stopped(kCannotReadOrWrite, message + " without a connection to the API server")
                          : Stopped(kDifferences, message);

@@ -30,11 +30,6 @@ class Stopped : public std::runtime_error {
 // Returns a null value for empty text. Throws Stopped if the text is not JSON.
 [[nodiscard]] pvg::Value parse_json(std::string text);
 
-// After this call, SIGINT, SIGTERM and SIGHUP make the session throw Stopped instead of ending the process.
-void catch_signals();
-// Ends the process with the signal that was caught, if any, so that a calling shell stops too.
-void raise_caught_signal();
-
 // In all methods, an empty namespace means the default namespace of the context.
 class Session {
  public:

@@ -191,7 +191,7 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
         return code == kDifferences && now.blocked_count() > 0 ? kBlocked : code;
       }
     }
-    poll(nullptr, 0, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(std::min<Clock::duration>(left, kPause)).count()));
+    sleep_for(std::chrono::ceil<std::chrono::milliseconds>(std::min<Clock::duration>(left, kPause)));
   }
 }
 
@@ -213,7 +213,7 @@ int run_status(const Arguments& given) {
   }
   if (arguments.has("watch") && operands.empty())
     throw UsageError("--watch requires the custom resources as input, to know which objects to wait for");
-  if (arguments.has("watch")) require_native_build("--watch", "run the command again without --watch");
+  if (arguments.has("watch")) require_native_build("--watch", "use --wait instead of --live and --watch");
   Inputs inputs;
   if (!operands.empty()) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);

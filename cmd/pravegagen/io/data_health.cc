@@ -31,11 +31,9 @@ std::string query(const Connection& connection, std::vector<std::string> words, 
   using Clock = std::chrono::steady_clock;
   const Clock::time_point end = Clock::now() + std::chrono::seconds(20);
   std::string errors;
-  const Failure failure = connection.run(namespace_, {std::move(words),
-                                                      [&](std::string_view bytes) { output += bytes; },
-                                                      [&](std::string_view bytes) { errors += bytes; },
-                                                      {},
-                                                      [&] { return Clock::now() < end; }});
+  const Failure failure = connection.run(
+      namespace_,
+      {std::move(words), [&](std::string_view bytes) { output += bytes; }, [&](std::string_view bytes) { errors += bytes; }, {}, end});
   if (!failure) return {};
   if (Clock::now() >= end) return "no response after 20 seconds";
   errors.resize(std::min(errors.size(), errors.find('\n')));

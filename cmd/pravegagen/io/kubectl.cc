@@ -65,7 +65,7 @@ Failure exchange_with_kubectl(KubectlCall& call, KubectlPipes& pipes) {
   std::array<char, std::size_t{1} << 16U> buffer{};
   while (pipes[STDOUT_FILENO].fd >= 0 || pipes[STDERR_FILENO].fd >= 0) {
     if (call.input.empty()) close_pipe_end(pipes[STDIN_FILENO]);
-    if (call.keep_waiting && !call.keep_waiting()) return "kubectl did not finish in time";
+    if ((call.keep_waiting && !call.keep_waiting()) || std::chrono::steady_clock::now() >= call.deadline) return kKubectlTimedOut;
     const int ready = poll(pipes.data(), pipes.size(), kPollMilliseconds);
     if (ready < 0 && errno != EINTR) return failure_text("wait for", "kubectl");
     for (std::size_t i = 0; ready > 0 && i < pipes.size(); ++i) {
@@ -101,7 +101,7 @@ Failure run_kubectl(KubectlCall call) {
   while (is_started && waitpid(process, &status, 0) < 0 && errno == EINTR) {
   }
   if (failure || (WIFEXITED(status) && WEXITSTATUS(status) == 0)) return failure;
-  return "kubectl failed; see its error message above";
+  return kKubectlFailed;
 }
 
 }  // namespace cli

@@ -2,6 +2,7 @@
 // they can change what a command does: for example, an interactive `delete` succeeds without deleting anything.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -18,8 +19,12 @@ struct KubectlCall {
   TakeBytes take_output;
   TakeBytes take_errors = {};  // If empty, kubectl writes to this process's standard error.
   std::string_view input = {};
-  std::function<bool()> keep_waiting = {};  // Called several times per second. If it returns false, kubectl is killed.
+  std::chrono::steady_clock::time_point deadline = std::chrono::steady_clock::time_point::max();  // kubectl is killed at this time.
+  std::function<bool()> keep_waiting = {};  // The native build calls this several times per second, and kills kubectl if it returns false.
 };
+
+inline constexpr const char* kKubectlTimedOut = "kubectl did not finish in time";
+inline constexpr const char* kKubectlFailed = "kubectl failed; see its error message above";
 
 // Commands call this through a Connection, which selects the cluster.
 [[nodiscard]] Failure run_kubectl(KubectlCall call);

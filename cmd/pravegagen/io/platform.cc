@@ -1,6 +1,7 @@
 #include "io/platform.h"
 
 #include <fcntl.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +13,14 @@
 
 namespace cli {
 
+namespace {
+
+volatile std::sig_atomic_t caught_signal = 0;
+
+void note_signal(int number) { caught_signal = number; }
+
+}  // namespace
+
 void require_native_build(std::string_view /*feature*/, std::string_view /*alternative*/) {}
 
 void prepare_process() {
@@ -22,6 +31,28 @@ void prepare_process() {
   }
   // A closed pipe is reported like any other failed write.
   std::signal(SIGPIPE, SIG_IGN);
+}
+
+void catch_signals() {
+  for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
+    // A signal that the caller ignores, as nohup does, stays ignored.
+    if (std::signal(number, note_signal) == SIG_IGN) std::signal(number, SIG_IGN);
+  }
+}
+
+void raise_caught_signal() {
+  if (caught_signal == 0) return;
+  std::signal(caught_signal, SIG_DFL);
+  std::raise(caught_signal);
+}
+
+bool has_caught_signal() { return caught_signal != 0; }
+
+void sleep_for(std::chrono::milliseconds duration) { std::this_thread::sleep_for(duration); }
+
+std::size_t terminal_columns() {
+  winsize size = {};
+  return ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }
 
 std::string_view path_separators() { return "/"; }

@@ -2,6 +2,7 @@
 // thread and cannot unwind the stack. Code that both builds share must not use `catch` or <thread> directly.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <exception>
 #include <functional>
@@ -25,6 +26,17 @@ void require_native_build(std::string_view feature, std::string_view alternative
 
 // Prepares the standard streams. Call it before any file is opened.
 void prepare_process();
+
+// After this call, the native build only records SIGINT, SIGTERM and SIGHUP. They still end the WebAssembly build immediately.
+void catch_signals();
+[[nodiscard]] bool has_caught_signal();
+// Ends the process with the signal that was caught, if any, so that a calling shell stops too.
+void raise_caught_signal();
+
+void sleep_for(std::chrono::milliseconds duration);
+
+// Returns the width of the terminal on standard error, or 0 if it is unknown.
+[[nodiscard]] std::size_t terminal_columns();
 
 // Returns the characters that separate the components of a path.
 [[nodiscard]] std::string_view path_separators();

@@ -42,6 +42,7 @@ constexpr SystemError kSystemErrors[] = {
     {"EPERM", EPERM, "Operation not permitted"},
     {"EPIPE", EPIPE, "Broken pipe"},
     {"EROFS", EROFS, "Read-only file system"},
+    {"ETIMEDOUT", ETIMEDOUT, "Connection timed out"},
     {"EXDEV", EXDEV, "Invalid cross-device link"},
 };
 
@@ -51,15 +52,16 @@ std::string last_error_name;
 }  // namespace
 
 std::optional<std::string> call_launcher(std::string_view operation, std::string_view first, std::string_view second) {
-  const std::string request = std::string(operation).append(1, '\0').append(first).append(1, '\0').append(second);
-  // A request is repeated if its answer does not fit. A read cannot be repeated, so it gets the whole size at once.
-  const std::size_t read_size = operation == "read" ? std::stoul(std::string(second)) : 0;
-  std::string answer(std::max<std::size_t>(read_size, 4096), '\0');
+  std::string request = std::string(operation).append(1, '\0').append(first).append(1, '\0').append(second);
+  std::string answer(4096, '\0');
   while (true) {
     const std::size_t capacity = answer.size();
     const int size = launcher_call(request.data(), request.size(), answer.data(), capacity);
     answer.resize(static_cast<std::size_t>(std::abs(size)));
-    if (answer.size() > capacity) continue;
+    if (answer.size() > capacity) {
+      request.assign("again").append(2, '\0');
+      continue;
+    }
     if (size >= 0) return answer;
     const auto* known = std::ranges::find(kSystemErrors, answer, &SystemError::name);
     errno = known == std::end(kSystemErrors) ? ENOSYS : known->number;

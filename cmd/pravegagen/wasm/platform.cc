@@ -32,6 +32,14 @@ void prepare_process() {
   std::set_new_handler([] { throw std::bad_alloc(); });
 }
 
+void catch_signals() {}
+bool has_caught_signal() { return false; }
+void raise_caught_signal() {}
+
+void sleep_for(std::chrono::milliseconds duration) { call_launcher("sleep", std::to_string(duration.count())); }
+
+std::size_t terminal_columns() { return std::strtoul(call_launcher("columns").value_or("").c_str(), nullptr, 10); }
+
 std::string_view path_separators() { return call_launcher("separator") == "\\" ? "/\\" : "/"; }
 
 int exit_code_of(const std::function<int()>& body, const ErrorHandler& handler) {
