@@ -36,6 +36,7 @@ nav:
       - Quickstart: tutorial.md
       - Connect an application: clients.md
       - Concepts: concepts.md
+      - Production checklist: production.md
       - Example gallery: examples/gallery/README.md
       - Playground: playground.md
   - Configuration:

@@ -30,11 +30,10 @@ class Owner:
         self.typist.types(command)
 
     def adds(self, field: str) -> None:
-        """What the page shows of a field under `spec` of the PravegaCluster; the file from before becomes old.yaml."""
+        """What the page shows of a field under `spec` of the PravegaCluster."""
         (shown,) = re.findall(rf"(?m)^{field}: .*$", (HERE.parents[2] / PAGE).read_text())
         file = self.typist.folder / "cluster.yaml"
         text = file.read_text()
-        (self.typist.folder / "old.yaml").write_text(text)
         file.write_text(text.replace("\n  pravega:\n", f"\n  {shown}\n  pravega:\n"))
 
     def becomes(self, user: str, password: str = "") -> None:
@@ -72,7 +71,7 @@ def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 
     owner.types_the_one_with("create secret generic users --from-file=userdata.txt\n")
     owner.adds("authentication")
-    owner.types_the_one_with("bash users.sh")
+    owner.types_the_one_with("pravegagen apply")
     owner.becomes("admin")
     owner.stack.serves()
     owner.becomes("reader")
@@ -91,7 +90,7 @@ def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner.brings_certificates(authority)
     owner.types_the_one_with("make_secret controller-tls")
     owner.adds("tls")
-    owner.types_the_one_with("bash users.sh")
+    owner.types_the_one_with("pravegagen apply")
     owner.stack.kubectl("create", "-f", "-", text=json.dumps(secret("clients", {"ca.crt": (authority.folder / "ca.crt").read_bytes()})))
     owner.stack.trusts = "clients"
     owner.stack.serves()
