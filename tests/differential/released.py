@@ -1,7 +1,7 @@
 """Usage: released.py PRAVEGAGEN
 
 Renders every golden, parity and bug-report input that a released commit accepted. The output must contain every workload and custom
-resource that the release recorded. Only the inputs in REJECTED may be rejected, with codes that the changelog lists in its section on
+resource that the release recorded. Only the inputs in REJECTED may be rejected, with codes that docs/upgrades.md lists in its section on
 upgrading from that commit. Then replays the CLI cases of the latest release (released_cli.py). Needs the git history.
 """
 import io
@@ -47,9 +47,9 @@ def accepted_cases(directory):
 
 
 def listed_codes(release):
-    """Returns the codes in the changelog's upgrade sections for this release and all later ones."""
-    changelog = (ROOT / "CHANGELOG.md").read_text()
-    sections = [re.search(rf"(?ms)^### Upgrading from commit {name}$(.*?)^##", changelog)[1] for name in RELEASES[RELEASES.index(release):]]
+    """Returns the codes in the manual's upgrade sections for this release and all later ones."""
+    page = (ROOT / "docs/upgrades.md").read_text()
+    sections = [re.search(rf"(?ms)^### Upgrading from commit {name}$(.*?)(?:^##|\Z)", page)[1] for name in RELEASES[RELEASES.index(release):]]
     return set(re.findall(r"PVG\d{4}", "".join(sections)))
 
 
@@ -65,7 +65,7 @@ def input_problem(tool, release, case, words):
     if code := REJECTED.get(f"{case.name}: {' '.join(words)}", {}).get(release):
         if result.returncode != 3 or set(re.findall(r"error\[(PVG\d{4})\]", result.stderr)) != {code}:
             return f"expected a rejection with {code}, but the exit code is {result.returncode}\n{result.stderr}"
-        return None if code in listed_codes(release) else f"the changelog does not list {code}"
+        return None if code in listed_codes(release) else f"docs/upgrades.md does not list {code}"
     if result.returncode != 0:
         return f"exit code {result.returncode}\n{result.stderr}"
     recorded = case / "expected.yaml"
