@@ -35,7 +35,7 @@ nav:
       - Installation: packaging.md
       - Quickstart: tutorial.md
       - Connect an application: clients.md
-      - Concepts: concepts.md
+      - Concepts and RenderConfig: concepts.md
       - Production checklist: production.md
       - Example gallery: examples/gallery/README.md
       - Playground: playground.md
@@ -49,40 +49,29 @@ nav:
       - Authentication and TLS: secrets.md
       - Plugins, init containers and sidecars: plugins.md
       - Images: images.md
-      - RenderConfig: hardened.md
       - Platforms: platforms.md
       - Standalone ZooKeeper: zookeeper.md
       - Jsonnet: jsonnet.md
   - Operations:
-      - Status: status.md
       - Applying changes: day-two.md
       - Upgrades and rollback: upgrades.md
       - Scaling and replacing servers: scaling.md
-      - Scale-down guard: guard.md
       - Sharing a namespace: ownership.md
       - Backup, restore and uninstalling: backup.md
       - Monitoring and alerts: monitoring.md
-      - Troubleshooting: troubleshooting.md
+      - Status and troubleshooting: troubleshooting.md
       - The operator: operator.md
   - GitOps and CI:
-      - Deployment tools: integrations.md
-      - Pull request checks: pull-requests.md
+      - Helm, Kustomize and other tools: integrations.md
+      - Pull request checks and fleets: pull-requests.md
       - Argo CD: argocd.md
       - Flux: flux.md
-      - Helm: helm.md
-      - Kustomize and kpt: kustomize.md
-      - Many clusters: fleet.md
   - Migration:
       - From the upstream operators: migration.md
-      - From v1alpha1: v1alpha1.md
   - Libraries:
       - C and C++: embedding.md
-      - Go: go.md
-      - Python: python.md
-      - JavaScript: javascript.md
+      - Go, Python and JavaScript: bindings.md
       - Writing an operator: embedding-operators.md
-      - Call protocol and WebAssembly: embedding-protocol.md
-      - Compatibility: abi.md
   - Reference:
       - CLI: cli.md
       - Commands and flags: commands.md
@@ -97,4 +86,3 @@ nav:
   - Development:
       - Contributing: CONTRIBUTING.md
       - Architecture: architecture.md
-      - Extending pravegagen: extending.md

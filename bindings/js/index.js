@@ -1,5 +1,5 @@
 // The compiler for JavaScript: a WebAssembly module that gets a request and gives an answer, each a line of JSON with texts behind it, as
-// docs/embedding-protocol.md has them. What callers see of this is declared in index.d.ts.
+// docs/embedding.md has them. What callers see of this is declared in index.d.ts.
 import { results } from "./results.js";
 
 /** @typedef {import("./index.d.ts").Diagnostic} Diagnostic */

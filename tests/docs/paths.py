@@ -4,7 +4,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-PAGES = ("CONTRIBUTING.md", "docs/architecture.md", "docs/extending.md")
+PAGES = ("CONTRIBUTING.md", "docs/architecture.md")
 
 
 def main():

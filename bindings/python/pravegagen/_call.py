@@ -165,7 +165,7 @@ def _texts(sources: Sources) -> list[tuple[str, bytes]]:
 
 
 def _answer(line: dict[str, Any], lists: Mapping[str, list[tuple[str, bytes]]]) -> tuple[dict[str, Any], bytes]:
-    """Sends a request, and cuts the line off what comes: docs/embedding-protocol.md has both."""
+    """Sends a request, and cuts the line off what comes: docs/embedding.md has both."""
     for name, texts in lists.items():
         # A file's name may be no UTF-8.
         line[name] = [{"name": n.encode("utf-8", "surrogateescape").decode(errors="replace"), "size": len(text)} for n, text in texts]
