@@ -98,7 +98,6 @@ int run_command(const Command& command, const std::vector<std::string>& words) {
 }
 
 int run(std::vector<std::string> words) {
-  const std::vector<Command> commands = all_commands();
   if (words.empty()) return usage_error("missing command", "");
   std::string name = words.front();
   words.erase(words.begin());
@@ -108,15 +107,19 @@ int run(std::vector<std::string> words) {
   }
   if (name == "help" || name == "--help" || name == "-h") return print(overview());
   if (name == "--version") name = "version";
-  if (name == "__complete") return print(plugin_completions(commands, words));
-  const auto found = std::find_if(commands.begin(), commands.end(), [&](const Command& c) { return c.name == name; });
-  if (found == commands.end()) {
-    std::vector<std::string> names;
-    for (const Command& command : commands) names.emplace_back(command.name);
-    const std::string near = nearest_of(name, names);
-    return usage_error("unknown command '" + name + "'" + (near.empty() ? near : "; did you mean '" + near + "'?"), "");
+  if (name == "__complete") return print(plugin_completions(all_commands(), words));
+  std::vector<std::string> names;
+  for (const CommandGroup& group : command_groups()) {
+    for (const auto make : group.commands) {
+      Command command = make();
+      names.emplace_back(command.name);
+      if (command.name != name) continue;
+      add_derived_options(command);
+      return run_command(command, words);
+    }
   }
-  return run_command(*found, words);
+  const std::string near = nearest_of(name, names);
+  return usage_error("unknown command '" + name + "'" + (near.empty() ? near : "; did you mean '" + near + "'?"), "");
 }
 
 // kubectl asks a program of this name for the completions of its plugin.
