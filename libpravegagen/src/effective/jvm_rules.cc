@@ -48,7 +48,8 @@ const Cause& flag_at_fault(const JavaFlags& flags, std::size_t place) {
 
 void check_java_starts(const CheckedServer& server, const JavaFlags& flags) {
   const ServerConfig& config = server.config;
-  const bool is_newer = config.image_kind == ImageKind::apache_bookkeeper || config.image_kind == ImageKind::official_zookeeper;
+  const bool is_newer = config.image_kind == ImageKind::apache_bookkeeper || config.image_kind == ImageKind::official_zookeeper ||
+                        config.image_kind == ImageKind::pravega_java17;
   for (JvmProblem& problem : jvm_problems(flags.texts, is_newer ? Java::v17 : Java::v11)) {
     const Cause& cause = flag_at_fault(flags, problem.option);
     if (!cause) continue;

@@ -14,6 +14,7 @@
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/pravega_image.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "rules/storage_layout.h"
@@ -37,6 +38,7 @@ void identify_image(const Value& workload, ServerConfig& server) {
   std::string_view repository = std::string_view(server.image).substr(0, server.image.find('@'));
   if (!server.version.empty()) repository.remove_suffix(server.version.size() + 1);
   if (server.product == Product::pravega) {
+    server.image_kind = is_pravega_java17(repository) ? ImageKind::pravega_java17 : ImageKind::pravega;
     server.release = release_of(server.version, 0);
   } else if (server.product == Product::zookeeper) {
     // A mirror can give the official image any name, but the command shows which start script runs.

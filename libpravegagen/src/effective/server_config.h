@@ -43,7 +43,14 @@ struct Setting {
   FoundProperty found = {};   // The catalog entry of a property.
 };
 
-enum class ImageKind : std::uint8_t { pravega, pravega_bookkeeper, apache_bookkeeper, pravega_zookeeper, official_zookeeper };
+enum class ImageKind : std::uint8_t {
+  pravega,
+  pravega_java17,
+  pravega_bookkeeper,
+  apache_bookkeeper,
+  pravega_zookeeper,
+  official_zookeeper
+};
 
 // The storage behind a directory.
 struct Volume {

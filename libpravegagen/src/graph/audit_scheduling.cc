@@ -24,7 +24,7 @@ constexpr std::array<NumberRange, 2> kSpreads = {{{"maxSkew", 1}, {"minDomains",
 // Each image is listed with an alternative for other architectures.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kAmd64Images = {
     {{"pravega/bookkeeper", "an image that is built for these nodes, such as a recent apache/bookkeeper"},
-     {"pravega/pravega", "your own build of the image for these nodes"},
+     {"pravega/pravega", "the image `pravega-java17`, which you can build for arm64 (see docs/images.md)"},
      {"pravega/zookeeper", "the official image `zookeeper`, which is also built for arm64"}}};
 
 void audit_label_value(const Value& value, std::string_view text, Findings& findings) {

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "resources/bookkeeper_image.h"
+#include "resources/pravega_image.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 
@@ -83,6 +84,11 @@ void report_upkeep(const std::vector<Image>& images, Diagnostics& diagnostics) {
     if (is_official_zookeeper(name.repository, name.tag)) {
       const std::string holes = holes_of(name.tag);
       if (!holes.empty()) report(image, "lacks security fixes that are available in later releases", holes, newer, diagnostics);
+      continue;
+    }
+    if (is_pravega_java17(name.repository)) {
+      report(image, "contains Pravega 0.13.0 (2023), whose own code no longer receives security fixes", "",
+             "rebuild the image regularly to update Java and the system libraries", diagnostics);
       continue;
     }
     const auto* const ended = std::find_if(std::begin(kEnded), std::end(kEnded), [&](const Ended& one) {
