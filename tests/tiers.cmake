@@ -115,6 +115,10 @@ tier_test(extended fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
 tier_test(extended toolchains NEEDS micromamba python COMMAND tests/api/toolchains.sh)
 tier_test(extended debian-packages NEEDS root extended COMMAND sh -c
   "\"$@\" tests/api/packages/run.py && \"$@\" tests/api/packages/image.py build/packages/*.deb" sh ${python})
+tier_test(extended release-files NEEDS root servers COMMAND sh -c "scripts/release && tests/api/packages/release.sh build/dist")
+tier_test(extended shipped-images NEEDS root ${plane_needs} extended LOCKS maven ${all_servers} COMMAND ${python} tests/e2e/cluster/run.py
+  --pravegagen ${tool} image-switch shipped-laptop shipped-tls shipped-users shipped-amazon shipped-hdfs shipped-token-plugin shipped-load)
+tier_test(extended generated-files COMMAND scripts/generate/all --check ${tool})
 tier_test(extended benchmarks ALONE COMMAND ${python} bench/run)
 tier_test(extended go-benchmarks ALONE NEEDS go library COMMAND tests/api/go-module/run.sh ${tool} --bench)
 preset_test(extended tsan 300 -L "capi|golden|large|unit")

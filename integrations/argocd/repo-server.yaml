@@ -1,4 +1,4 @@
-# Adds the plugin sidecar to the argocd-repo-server Deployment. Set `image` to the image that you built from integrations/container,
+# Adds the plugin sidecar to the argocd-repo-server Deployment. Set `image` to the image that you built with scripts/images,
 # then apply this file with `kubectl patch`. Argo CD provides argocd-cmp-server through the var-files volume.
 apiVersion: apps/v1
 kind: Deployment

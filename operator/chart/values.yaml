@@ -1,5 +1,5 @@
 image:
-  # Build the image with operator/Containerfile, and push it to a registry that your nodes can reach.
+  # Build the image with scripts/images, and push it to a registry that your nodes can reach.
   repository: pravegagen-operator
   # Defaults to the chart's appVersion.
   tag: ""

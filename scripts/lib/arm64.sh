@@ -1,4 +1,4 @@
-# Sourced by scripts/release: `use_arm64 FOLDER` gets what a build for arm64 links, from Debian as it is installed here, and sets
+# Sourced by scripts/release and scripts/static-command: `use_arm64 FOLDER` gets what a build for arm64 links, from Debian as it is installed here, and sets
 # arm64_options to what CMake must be told. Nothing of it is installed.
 # shellcheck shell=bash
 

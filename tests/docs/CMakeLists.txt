@@ -1,5 +1,5 @@
 # The generated files must be up to date.
-pravegagen_script_test(docs docs ${PROJECT_SOURCE_DIR}/scripts/generate/all --check $<TARGET_FILE:pravegagen>)
+pravegagen_script_test(docs docs ${PROJECT_SOURCE_DIR}/scripts/generate/all --check --quick $<TARGET_FILE:pravegagen>)
 
 # Deployments that people start from.
 pravegagen_script_test(gallery docs ${CMAKE_CURRENT_SOURCE_DIR}/gallery.py $<TARGET_FILE:pravegagen>)

@@ -8,7 +8,8 @@ tests=$(dirname -- "$here")
 debian=(busybox containerd runc containernetworking-plugins nftables libnftables1 libnftnl11)
 
 bin=$("$tests/control-plane/build.sh" kube-apiserver etcd kube-controller-manager kube-scheduler kubectl kubelet kube-proxy coredns | tail -n 1)
-made_of=$(cd -- "$tests" && { cat cluster/{build.sh,unpack.sh}; find images/{pom.xml,files,java,*.py} ../../examples/token-plugin/{Containerfile,pom.xml,src} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
+made_of=$(cd -- "$tests" && { cat cluster/{build.sh,unpack.sh}; find images/{pom.xml,files,java,*.py} ../../packaging/images/pravega \
+  ../../examples/token-plugin/{Containerfile,pom.xml,src} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
 made=$home/files-${made_of:0:10}
 
 mkdir -p "$home"

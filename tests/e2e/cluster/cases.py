@@ -13,6 +13,7 @@ import gallery
 import moves
 from cluster import Cluster, Failed, Stack, path_of, timed, wait_until
 from pages import Typist, blocks
+from shipped_images import with_shipped_pravega
 
 
 def example(cluster: Cluster, pravegagen: pathlib.Path) -> Stack:
@@ -37,6 +38,7 @@ def laptop(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     with timed("from the first command to 1,000 events written and read"):
         typist.types(command)
         Stack(cluster, "default", "pravega-pravega-controller").serves()
+    typist.types(next(block for block in blocks("README.md", typist) if "pravegagen apply" in block))
 
 
 def readme(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -206,4 +208,7 @@ ALL = {
 }
 # These cases are the first part of the gallery cases, so --all omits them.
 SHORT = {f"serves-{name}": Case(functools.partial(gallery.serves, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()}
+SHIPPED = {**{name: ALL[name] for name in ("laptop", "tls", "token-plugin", "load", "clients")},
+           **{name: SHORT[f"serves-{name}"] for name in ("users", "amazon", "azure", "google", "hdfs")}}
+ALL |= {f"shipped-{name}": Case(functools.partial(with_shipped_pravega, case.run), case.nodes) for name, case in SHIPPED.items()}
 DEFAULT = ("readme", "tls", "load")

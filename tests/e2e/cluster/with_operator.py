@@ -3,20 +3,16 @@ from __future__ import annotations
 
 import functools
 import json
-import os
 import pathlib
-import subprocess
-import tarfile
-import tempfile
 from collections.abc import Callable
 from typing import Any
 
 import yaml
 from cluster import HERE, Cluster, Failed, Stack, path_of, timed, wait_until
-from layers import Layer
 from moves import BK, PV, TWO_COPIES, Owner
 from pages import ROOT, Typist, blocks
 from repairs import require
+from shipped_images import archive_of, images
 
 NAME = "pravegagen-operator"
 OPERATOR = ROOT / "operator"
@@ -24,33 +20,14 @@ ZK_KIND, BK_KIND, PV_KIND = "zookeepercluster", "bookkeepercluster", "pravegaclu
 KINDS = f"{PV_KIND},{BK_KIND},{ZK_KIND}"
 
 
-def build_image(archive: pathlib.Path) -> None:
-    """Builds the image that operator/Containerfile describes."""
-    with tempfile.TemporaryDirectory() as name, tarfile.open(archive, "w") as tar:
-        directory = pathlib.Path(name)
-        subprocess.run(["go", "-C", OPERATOR, "build", "-trimpath", "-ldflags=-s -w", "-o", directory / NAME, "."], check=True,
-                       env={**os.environ, "CGO_ENABLED": "0"})
-        layer = Layer(directory / "layer.tar", lambda layer: layer.copy(directory / NAME, NAME))
-        instructions = dict(line.split(" ", 1) for line in (OPERATOR / "Containerfile").read_text().splitlines() if line[:1].isupper())
-        config = {"architecture": "amd64", "os": "linux", "rootfs": {"type": "layers", "diff_ids": [f"sha256:{layer.digest}"]},
-                  "config": {"Entrypoint": json.loads(instructions["ENTRYPOINT"]), "User": instructions["USER"]}}
-        manifest = [{"Config": "config.json", "RepoTags": [f"test/{NAME}:1"], "Layers": ["layer.tar"]}]
-        (directory / "config.json").write_text(json.dumps(config))
-        (directory / "manifest.json").write_text(json.dumps(manifest))
-        for file in ("layer.tar", "config.json", "manifest.json"):
-            tar.add(directory / file, file)
-
-
 def install_operator(cluster: Cluster, pravegagen: pathlib.Path) -> Typist:
     """Runs the operator on the first node, in a namespace that enforces the restricted Pod Security Standard."""
-    archive = cluster.state / "operator.tar"
+    chart = next(archive_of(NAME).parent.glob(f"{NAME}-*.tgz"), OPERATOR / "chart")
     typist = Typist(cluster, pravegagen, helm=path_of("helm4"))
     with timed("the operator is installed"):
-        build_image(archive)
-        containerd = cluster.inside("sh", "-c", "ps -o pid=,comm= $(ip netns pids node-1) | awk '$2 == \"containerd\" { print $1 }'").strip()
-        cluster.inside("nsenter", f"--target={containerd}", "--mount", "--pid", "ctr", "-n", "k8s.io", "images", "import", archive)
+        images(cluster, "node-1", "import", archive_of(NAME))
         typist.types(f"kubectl create namespace {NAME}\nkubectl label namespace {NAME} pod-security.kubernetes.io/enforce=restricted\n"
-                     f"helm install {NAME} {OPERATOR}/chart -n {NAME} --set image.repository=test/{NAME},image.tag=1 "
+                     f"helm install {NAME} {chart} -n {NAME} --set image.repository=localhost/{NAME} "
                      "--set 'nodeSelector.kubernetes\\.io/hostname=node-1'\n"
                      f"kubectl -n {NAME} rollout status deployment/{NAME} --timeout=5m\n")
     return typist

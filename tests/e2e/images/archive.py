@@ -116,6 +116,8 @@ def server_layer(layer: Layer, image: Image, store: Store) -> None:
     layer.text("etc/group", "root:x:0:\n" + (image.user and f"{image.user}:x:1000:\n"))
     for name in image.files:
         layer.tree(HERE / "files" / name)
+    if "pravega" in image.files:  # files/pravega contains only the scripts in which the real image differs from ours.
+        layer.tree(HERE.parents[2] / "packaging/images/pravega", "opt/pravega")
     layer.text("opt/classpath", store.classpath(image.profile))
     for jar in map(pathlib.Path, store.classpath(image.profile).split(":")):
         layer.copy(jar, str(jar))
