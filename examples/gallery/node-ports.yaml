@@ -1,5 +1,5 @@
 # External clients connect through NodePort Services, without load balancers. Every node needs an ExternalIP address.
-# Authentication is off, so restrict the ports 30080, 30090 and 30100 to 30102 with a firewall.
+# Authentication is off, so restrict the ports 30008, 30009 and 30010 to 30012 with a firewall.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
@@ -24,7 +24,7 @@ apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
 metadata: {name: pravega, namespace: streams}
 spec:
-  externalAccess: {enabled: true, type: NodePort, nodePorts: {grpc: 30090, rest: 30080, segmentStore: 30100}}
+  externalAccess: {enabled: true, type: NodePort, nodePorts: {grpc: 30009, rest: 30008, segmentStore: 30010}}
   pravega:
     segmentStoreReplicas: 3
     longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: long-term-storage}}}

@@ -67,6 +67,12 @@ class Flavour:
 
         abreast(plane, make, self.namespaces)
 
+    def release_node_ports(self, api):
+        """A fixed node port is unique in the cluster, so only one copy of a case can use it at a time."""
+        for service in (o for objects in self.cases.values() for o in objects if o["kind"] == "Service"):
+            if any("nodePort" in port for port in service["spec"].get("ports", ())):
+                api.delete("v1", "Service", service["metadata"]["namespace"], service["metadata"]["name"])
+
     def count(self):
         return sum(len(objects) for objects in self.cases.values())
 
@@ -397,6 +403,7 @@ def run(plane, report, cases, mode, folder, letters, thorough, pravegagen=None):
     attempt("kubectl diff", no_diff, plane, report, first)
     if pravegagen:
         attempt("pravegagen diff", own_diff, pravegagen, api, report, first, folder)
+    attempt("node ports", first.release_node_ports, api)
     attempt("client-side apply", client_side, plane, api, report, second, thorough)
     if written:
         attempt("reading", read_alike, plane, report, written, folder)
