@@ -33,5 +33,5 @@ external_address() {
         echo "Waiting for the external address of Service/$POD_NAME: its load balancer, or the node's ExternalIP"
         sleep 5
     done
-    echo "Clients connect to $PUBLISHED_ADDRESS:$PUBLISHED_PORT"
+    echo "published: $PUBLISHED_ADDRESS:$PUBLISHED_PORT"
 }
