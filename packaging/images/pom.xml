@@ -8,12 +8,13 @@
   <properties><netty>4.1.141.Final</netty></properties>
 
   <!-- Pravega's JARs are not recompiled, so Netty stays at 4.1, Protobuf at 3, Jersey at 2 and Logback at 1.2. Maven selects the nearest
-       version of a library, which can be older than the one in pravega/pravega, so this list also has to raise such versions. -->
+       version of a library, which can be older than the one in pravega/pravega, so this list also has to raise such versions.
+       From gRPC 1.60, Pravega's name resolver receives only tcp:// addresses, so servers with TLS do not start. -->
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.21.9</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.85.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.59.1</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>3.25.8</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.2.13</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.2.13</version></dependency>

@@ -1,6 +1,10 @@
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.pravega.client.ClientConfig;
+import io.pravega.client.control.impl.ControllerImpl;
+import io.pravega.client.control.impl.ControllerImplConfig;
 import java.security.KeyStore;
+import java.util.concurrent.Executors;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apache.bookkeeper.proto.DataFormats.LedgerMetadataFormat.DigestType;
@@ -18,6 +22,9 @@ public class NativeLibraries {
             DigestManager.instantiate(1, new byte[0], type, PooledByteBufAllocator.DEFAULT, false)
                 .computeDigestAndPackageForSending(0, 0, 8, Unpooled.directBuffer().writeLong(7));
         }
+        // Newer versions of gRPC reject this scheme. The constructor does not connect.
+        var config = ClientConfig.builder().controllerURI(java.net.URI.create("tls://localhost:9090")).build();
+        new ControllerImpl(ControllerImplConfig.builder().clientConfig(config).build(), Executors.newScheduledThreadPool(0)).close();
         var trust = TrustManagerFactory.getInstance("PKIX");
         trust.init((KeyStore) null);
         if (((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers().length < 50) {
