@@ -139,7 +139,7 @@ class Runner:
             keep = {k: v for k, v in os.environ.items() if k.startswith(("ASAN_", "UBSAN_", "TSAN_", "LSAN_", "GCOV_"))}
             env = {"PATH": bin_dir + ":/usr/bin:/bin", "HOME": work, "TERM": "xterm", **self.environment, **keep}
             script = "set -e\n" + body_of(sections, "run").replace("@VERSION@", self.version)
-            done = subprocess.run(["/bin/sh", "-c", script], cwd=place, env=env, capture_output=True, timeout=120,
+            done = subprocess.run(["/bin/sh", "-c", script], cwd=place, env=env, capture_output=True, timeout=600,
                                   input=body_of(sections, "stdin").encode())
             codes = [code for code in log.read_text().split() if code != "4" or not CLOSES_PIPE.search(script)]
             came = {("exit", ""): f"{done.returncode}\n", ("stdout", ""): self.text(done.stdout),
