@@ -1,7 +1,7 @@
 // YAML editors built on CodeMirror, with diagnostics and changed lines marked in place.
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
-import { HighlightStyle, syntaxHighlighting, syntaxTree } from "@codemirror/language";
+import { ensureSyntaxTree, HighlightStyle, syntaxHighlighting, syntaxTree } from "@codemirror/language";
 import { lintGutter, lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { Chunk } from "@codemirror/merge";
 import { EditorState, StateEffect, StateField } from "@codemirror/state";
@@ -70,9 +70,11 @@ export class Editor {
   /** Underlines the key or the value at the location of each diagnostic. */
   mark(diagnostics: Diagnostic[]) {
     const { state } = this.#view;
+    // The editor parses in the background, so its current tree can end before a diagnostic.
+    const tree = ensureSyntaxTree(state, state.doc.length, 5000) ?? syntaxTree(state);
     this.#view.dispatch(setDiagnostics(state, diagnostics.filter((one) => one.line > 0).map((one) => {
       const from = this.#offsetOf(one);
-      const to = Math.max(from, Math.min(syntaxTree(state).resolveInner(from, 1).to, state.doc.lineAt(from).to));
+      const to = Math.max(from, Math.min(tree.resolveInner(from, 1).to, state.doc.lineAt(from).to));
       return { from, to, severity: one.severity, source: one.code, message: one.hint ? `${one.message}\nHint: ${one.hint}` : one.message };
     })));
   }
