@@ -95,6 +95,8 @@ tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations libr
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
 set(operator_tests ${python} tests/e2e/control-plane/operator_tests.py)
 tier_test(e2e operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests})
+set(gitops ${python} tests/e2e/gitops/run.py --pravegagen ${tool})
+tier_test(e2e argocd SECONDS 150 NEEDS root ${plane_needs} LOCKS servers-1 COMMAND ${gitops} argocd-hook-short)
 tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
 tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARGET_FILE:call_driver> --all)
@@ -110,6 +112,7 @@ tier_test(extended existing-volumes NEEDS ${plane_needs} LOCKS servers-2 COMMAND
 tier_test(extended killed-apply NEEDS ${plane_needs} integrations LOCKS servers-1 COMMAND ${control_plane} --only apply)
 tier_test(extended control-plane-faults NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${control_plane} --prove)
 tier_test(extended operator-scenarios NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests} --all)
+tier_test(extended gitops NEEDS root ${plane_needs} LOCKS ${all_servers} COMMAND ${gitops})
 tier_test(extended operator-scale ALONE NEEDS ${plane_needs} COMMAND ${operator_tests} --measure --pravegagen ${tool})
 tier_test(extended fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
 tier_test(extended toolchains NEEDS micromamba python COMMAND tests/api/toolchains.sh)

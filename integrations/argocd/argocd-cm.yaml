@@ -19,6 +19,17 @@ data:
       if condition.reason ~= nil and condition.reason ~= "" then text = condition.reason .. (text ~= "" and ": " .. text or "") end
       return {status = status, message = text ~= "" and text or otherwise}
     end
+    -- Only the pravegagen operator sets observedGeneration, Stalled, Reconciling and Ready.
+    if obj.status.observedGeneration ~= nil then
+      if obj.status.observedGeneration < (obj.metadata.generation or 0) then
+        return {status = "Progressing", message = "the operator has not seen the latest change"}
+      end
+      if conditions.Stalled then return tell("Degraded", conditions.Stalled, "stalled") end
+      if conditions.Reconciling then return tell("Progressing", conditions.Reconciling, "reconciling") end
+      for _, condition in ipairs(obj.status.conditions) do
+        if condition.type == "Ready" then return tell(conditions.Ready and "Healthy" or "Progressing", condition, "") end
+      end
+    end
     if conditions.Error then return tell("Degraded", conditions.Error, "error") end
     if conditions.RollbackInProgress then return tell("Progressing", conditions.RollbackInProgress, "rolling back") end
     if conditions.Upgrading then return tell("Progressing", conditions.Upgrading, "upgrading") end

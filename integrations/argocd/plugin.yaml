@@ -14,5 +14,8 @@ spec:
       - name: mode
         title: Mode
         tooltip: Use hardened (the default) for secure, production-ready manifests, or operator for the same objects as the upstream operators
+      - name: hookImage
+        title: Hook image
+        tooltip: The image of this plugin. If it is set, a hook carries out each commit with pravegagen apply
     dynamic:
       command: [pravegagen, parameters, .]

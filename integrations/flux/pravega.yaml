@@ -18,9 +18,10 @@ spec:
   interval: 10m
   sourceRef: {kind: OCIRepository, name: pravega}
   path: ./
-  prune: true          # An annotation protects the generated PersistentVolumeClaim from pruning.
+  prune: true          # An annotation protects bookies, ZooKeeper and the generated PersistentVolumeClaim from pruning.
   wait: false          # Wait only for the workloads in healthChecks, not for every object.
-  timeout: 30m         # A first installation pulls images, then starts ZooKeeper, the bookies and the segment stores in turn.
+  timeout: 3m          # Flux applies the next commit, such as a revert, only after this wait. The rollout continues regardless.
+  retryInterval: 30s
   healthChecks:
     - {apiVersion: apps/v1, kind: StatefulSet, name: zookeeper, namespace: streams}
     - {apiVersion: apps/v1, kind: StatefulSet, name: bookkeeper-bookie, namespace: streams}

@@ -361,12 +361,6 @@ apply_objects() {
   preconditions && server_side_apply <<<"$manifests"
 }
 
-# Usage: update_keeping_replicas OBJECT HEAD. A replica count without an owner would be reset to 1, so another field manager takes it first.
-update_keeping_replicas() {
-  preconditions && read_workload "$1" || return
-  manager=autoscaler server_side_apply <<<"$2"'{"replicas":'"$desired"'}}' && server_side_apply <<<"$manifests"
-}
-
 merged_manifest() { kube patch --local -f - --type=merge -p "$1" -o json <<<"$manifests"; }
 
 # Usage: read_managers OBJECT IGNORED_ENTRY. Sets $installed to the fields of the installers (src/compare/foreign_fields.h), $removals to the
@@ -400,6 +394,13 @@ take_installed_fields() {
   [ -z "$removals" ] || removals+=',{"op":"add","path":"/metadata/managedFields/-","value":{"manager":"'$manager'","operation":"Apply","apiVersion":"'$api_version'","fieldsType":"FieldsV1","fieldsV1":'${all:-null}'}}'
   [ -z "$2" ] || removals+=${removals:+,}'{"op":"replace","path":"/metadata/resourceVersion","value":"'$2'"}'
   kube patch "$1" --type=json -p "[$removals]" -o 'jsonpath={.metadata.resourceVersion}'
+}
+
+# Usage: update_keeping_replicas OBJECT HEAD. A replica count without an owner would be reset to 1, so another field manager takes it first.
+update_keeping_replicas() {
+  preconditions && read_managers "$1" autoscaler/Apply/ || return
+  take_installed_fields "$1" '' >/dev/null && read_workload "$1" || return
+  manager=autoscaler server_side_apply <<<"$2"'{"replicas":'"$desired"'}}' && server_side_apply <<<"$manifests"
 }
 
 # Usage: update_object OBJECT KEEPS_LOAD_BALANCER_CLASS. cmd/pravegagen/apply/update.cc explains the method. A script cannot copy the fields

@@ -1,6 +1,6 @@
 """run.py [--update] PRAVEGAGEN [CASE…]: pravegagen as a step of other tools' pipelines, with the tools themselves.
 
-The cases are written as those of the command line (tests/cli/run.py). On their PATH are also kustomize, helm3, helm4, argo, flux, jb and kubectl,
+The cases are written as those of the command line (tests/cli/run.py). On their PATH are also kustomize, helm3, helm4, argo, argocd, flux, jb and kubectl,
 which are built once and kept, and what stands in programs/; $PROJECT is the folder of the project.
 """
 import importlib.util
@@ -10,7 +10,7 @@ import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-TOOLS = ["kustomize", "helm3", "helm4", "argo", "flux", "jb"]
+TOOLS = ["kustomize", "helm3", "helm4", "argo", "argocd", "flux", "jb"]
 
 
 def command_line_tests():

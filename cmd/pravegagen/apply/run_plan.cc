@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "apply/hook.h"
 #include "apply/run_stages.h"
 #include "apply/session.h"
 #include "apply/transport.h"
@@ -20,6 +21,7 @@
 #include "io/old_state.h"
 #include "io/platform.h"
 #include "operations/stages.h"
+#include "plan/sync_tool.h"
 #include "printers/stage_text.h"
 #include "text/printable.h"
 #include "text/trim.h"
@@ -32,7 +34,7 @@ using pvg::Risk;
 using pvg::Value;
 
 // Unlike the output of `plan`, this text omits the shell commands and the rollback steps, which apply does not run.
-std::string plan_outline(const Value& plan) {
+std::string plan_outline(const Value& plan, bool is_hook) {
   std::string out = at(plan, "stages").empty() ? "No changes are needed.\n" : "";
   std::size_t number = 0;
   for (const Value& stage : items(at(plan, "stages"))) {
@@ -42,7 +44,9 @@ std::string plan_outline(const Value& plan) {
       for (const Value& action : items(at(stage, list))) out += "  " + pvg::printable(action.text_at("what")) + "\n";
     }
   }
-  for (const Value& note : items(at(plan, "notes"))) out += "\nNote: " + pvg::printable(note.string()) + "\n";
+  for (const Value& note : items(at(plan, "notes"))) {
+    if (!is_hook || note.string() != pause_note(pvg::Tool::argocd)) out += "\nNote: " + pvg::printable(note.string()) + "\n";
+  }
   return number == 0 ? out : out + "\n";
 }
 
@@ -85,10 +89,14 @@ void reject_operator_cluster(std::string_view origin) {
                                                                 : "edit the custom resources in the cluster instead"}));
 }
 
-bool accepts_missing_pods(const pravegagen::Options& options) {
+pvg::execution::Policy policy_for(const pravegagen::Options& options, bool is_hook) {
   const char* variable = std::getenv("MISSING_PODS");
-  return (variable != nullptr && std::string_view(variable) == "accepted") ||
-         std::ranges::count(options.accepted, pvg::kAcceptMissingPods) > 0;
+  pvg::execution::Policy policy;
+  policy.accepts_missing_pods = (variable != nullptr && std::string_view(variable) == "accepted") ||
+                                std::ranges::count(options.accepted, pvg::kAcceptMissingPods) > 0;
+  // Argo CD sees a revert only when it retries the hook. A retry could delete the new volumes of a replaced pod that starts slowly.
+  if (is_hook && options.replace.empty()) policy.stall_seconds = std::int64_t{3} * 60;
+  return policy;
 }
 
 int check_replacements(Session& session, const Value& plan) {
@@ -119,7 +127,7 @@ void write_records(Session& session, const Value& plan) {
 // Returns the plan that the live objects still need.
 using Replan = std::function<Value()>;
 
-int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pravegagen::Options& options, const Replan& replan) {
+int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pvg::execution::Policy& policy, const Replan& replan) {
   if (at(plan, "stages").empty()) {
     write_records(session, plan);
     return kSuccess;
@@ -127,7 +135,7 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   pvg::execution::KnownContent known;
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
-  run_stages(session, plan, accepts_missing_pods(options), known);
+  run_stages(session, plan, policy, known);
   // Only waits follow the confirmed plan. Any other remaining work needs a new confirmation.
   while (replan) {
     Transport cluster(session);
@@ -147,7 +155,7 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
       write_records(session, rest);
       break;
     }
-    run_stages(session, stages_value(waits), false, known);
+    run_stages(session, stages_value(waits), {.stall_seconds = policy.stall_seconds}, known);
   }
   print_messages("All stages are complete.\n");
   return kSuccess;
@@ -160,6 +168,8 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const std::vector<Value> reads = requested_reads(result);
   const std::string cluster = session.open();
   print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(reads, session)) + "\n");
+  std::optional<Hook> hook;
+  if (arguments.has("hook")) hook.emplace(arguments.value("hook"), session, inputs, options);
   const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
     return session.run_once(namespace_, std::move(words), is_quiet, output);
   };
@@ -202,15 +212,25 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
           teardown ? teardown(live.list, inputs.list, options) : pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options),
           arguments);
     }
-    if (confirmed == plan) return run_confirmed(session, plan, live, options, replan);
+    if (hook && !options.restart.empty()) {
+      hook->accept_restarts(plan);
+      options.restart.clear();
+      continue;
+    }
+    const auto run = [&] {
+      const int code = run_confirmed(session, plan, live, policy_for(options, hook.has_value()), replan);
+      if (hook) hook->record_completion();
+      return code;
+    };
+    if (confirmed == plan) return run();
     if (confirmed) {
       print_note("the cluster has changed in the meantime; this is the new plan");
     } else {
       print_diagnostics(planned, arguments);
     }
-    if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan), "<stdout>")) return io_failure(*failure);
+    if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan, hook.has_value()), "<stdout>")) return io_failure(*failure);
     if (arguments.has("dry-run")) return check_replacements(session, plan);
-    if (!confirm_plan(plan, arguments)) return run_confirmed(session, plan, live, options, replan);
+    if (!confirm_plan(plan, arguments)) return run();
     confirmed = plan;
     session.restart_timeout();
   }

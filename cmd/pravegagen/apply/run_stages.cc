@@ -8,6 +8,7 @@
 #include "apply/transport.h"
 #include "io/platform.h"
 #include "operations/live_fields.h"
+#include "plan/sync_tool.h"
 #include "text/trim.h"
 
 namespace cli {
@@ -19,14 +20,19 @@ using pvg::execution::Outcome;
 
 class TaskRunner {
  public:
-  TaskRunner(Session& session, const pvg::execution::Policy& policy, pvg::execution::KnownContent& known)
-      : session_(session), transport_(session), policy_(policy), known_(known) {}
+  TaskRunner(Session& session, const pvg::execution::Policy& policy, pvg::execution::KnownContent& known,
+             pvg::execution::RevertDetector& reverts)
+      : session_(session), transport_(session), policy_(policy), known_(known), reverts_(reverts) {}
 
   // Returns when the current task is complete.
   void run(Execution& plan) {
     using pvg::execution::Verdict;
     const pvg::Action action = plan.tasks().front().action;
     for (const std::size_t remaining = plan.tasks().size(); plan.tasks().size() == remaining;) {
+      if (const std::string reverted = reverts_.first_reverted(transport_); !reverted.empty()) {
+        throw Stopped(kDifferences,
+                      "another program has reverted or changed " + reverted + "; pause the automated sync of Argo CD or Flux");
+      }
       Execution attempt = plan;
       const auto now = std::chrono::duration_cast<std::chrono::seconds>(Session::Clock::now().time_since_epoch());
       const Outcome outcome = attempt.advance(transport_, policy_, now.count());
@@ -62,7 +68,9 @@ class TaskRunner {
     session_.display().print_output(reply.errors);
     if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
     failures_ = 0;
-    known_.record(outcome.writes.front(), parse_json(std::move(reply.output)));
+    const pvg::Value stored = parse_json(std::move(reply.output));
+    known_.record(outcome.writes.front(), stored);
+    if (pvg::is_sync_manager(outcome.writes.front().field_manager)) reverts_.watch(stored);
     return true;
   }
 
@@ -88,6 +96,7 @@ class TaskRunner {
   Transport transport_;
   const pvg::execution::Policy& policy_;
   pvg::execution::KnownContent& known_;
+  pvg::execution::RevertDetector& reverts_;
   int failures_ = 0;
   std::string detail_;
   Session::Clock::time_point changed_at_;
@@ -114,9 +123,10 @@ Execution execution_of(const pvg::Value& plan) {
   return out;
 }
 
-void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_pods, pvg::execution::KnownContent& known) {
-  pvg::execution::Policy policy{.accepts_missing_pods = accepts_missing_pods, .updates_unchanged = true};
+void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known) {
+  policy.updates_unchanged = true;
   if (session.has_timeout()) policy.stall_seconds = 0;
+  pvg::execution::RevertDetector reverts;
   std::string previous;
   for (Execution execution = execution_of(plan); !execution.tasks().empty();) {
     const pvg::Value stage = execution.tasks().front().stage;
@@ -124,7 +134,7 @@ void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_p
     if (std::exchange(previous, position) != position) session.display().begin_stage("Stage " + position + ": " + stage_heading(stage));
     session.display().begin_step(execution.tasks().front().action.what);
     const auto run_task = [&] {
-      TaskRunner(session, policy, known).run(execution);
+      TaskRunner(session, policy, known, reverts).run(execution);
       return kSuccess;
     };
     const auto name_stage = [&](const std::exception& problem) -> std::optional<int> {

@@ -16,6 +16,6 @@ namespace cli {
 [[nodiscard]] pvg::execution::Execution execution_of(const pvg::Value& plan);
 
 // Records the written objects in `known`. Throws Stopped.
-void run_stages(Session& session, const pvg::Value& plan, bool accepts_missing_pods, pvg::execution::KnownContent& known);
+void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known);
 
 }  // namespace cli

@@ -5,6 +5,7 @@
 #include "apply/transport.h"
 #include "compare/foreign_fields.h"
 #include "execution/writes.h"
+#include "plan/sync_tool.h"
 #include "value/json_writer.h"
 
 namespace cli {
@@ -38,7 +39,7 @@ bool keep_annotations(const pvg::execution::Write& write, Value& replacement) {
   bool removes = false;
   for (const pvg::Member& old : members(at(write.live, {"metadata", "annotations"}))) {
     const Value* change = at(write.difference, {"metadata", "annotations"}).find(old.key);
-    if (change == nullptr && old.key != "kubectl.kubernetes.io/last-applied-configuration") annotations.set(old.key, old.value);
+    if (change == nullptr && old.key != pvg::kLastAppliedAnnotation) annotations.set(old.key, old.value);
     removes = removes || (change != nullptr && change->is_null());
   }
   if (!annotations.is_null()) replacement.find("metadata")->set("annotations", std::move(annotations));
@@ -46,13 +47,13 @@ bool keep_annotations(const pvg::execution::Write& write, Value& replacement) {
 }
 
 // Makes `manager` the only owner of the rendered fields, so that a later apply removes the fields that its manifest no longer sets.
-void remove_other_installers(Session& session, const pvg::ObjectRef& target, const std::string& manager) {
+void remove_other_installers(Session& session, const pvg::ObjectRef& target, const std::string& manager, bool is_autoscaled) {
   for (const Value& object : session.get(target.namespace_, {kubectl_argument(target), "--show-managed-fields"})) {
     const Value::List& entries = items(at(object, {"metadata", "managedFields"}));
     Value patch = Value::list({});
     for (std::size_t i = entries.size(); i-- > 0;) {
       const bool is_own = entries[i].text_at("manager") == manager && entries[i].text_at("operation") == "Apply";
-      if (is_own || !is_installer(entries[i])) continue;
+      if (is_own || (is_autoscaled && entries[i].text_at("manager") == "autoscaler") || !is_installer(entries[i])) continue;
       // The API server sorts the entries by time, so an index can refer to another entry by now.
       const std::string path = "/metadata/managedFields/" + std::to_string(i);
       patch.push_back(Value::map({{"op", "test"}, {"path", path + "/manager"}, {"value", entries[i].text_at("manager")}}));
@@ -83,19 +84,20 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
   };
 
   const Value& replicas = at(write.live, {"spec", "replicas"});
-  if (!replicas.is_null() && at(manifest, {"spec", "replicas"}).is_null()) {
+  const bool is_autoscaled = !replicas.is_null() && at(manifest, {"spec", "replicas"}).is_null();
+  if (is_autoscaled) {
     // A replica count without an owner would be reset to 1, so its ownership is first given to another field manager.
     const Value count = Value::map({{"apiVersion", target.api_version},
                                     {"kind", target.kind},
                                     {"metadata", Value::map({{"name", target.name}})},
                                     {"spec", Value::map({{"replicas", replicas}})}});
-    const Session::Reply reply = send(server_side_apply("autoscaler"), count);
-    return reply.failure ? reply : send(apply, manifest);
+    if (Session::Reply reply = send(server_side_apply("autoscaler"), count); reply.failure) return reply;
   }
 
   // An apply keeps the fields of previous installers, and a replace removes them. If an admission webhook has set an immutable field, the
   // replace is rejected and skipped.
-  Value replacement = with_kept_fields(live, manifest);
+  Value replacement = with_kept_fields(write.live, manifest);
+  if (is_autoscaled) replacement.find("spec")->set("replicas", replicas);
   const bool removes_annotation = keep_annotations(write, replacement);
   const Session::Words replace = {"replace", "-f", "-", "-o", "json"};
   const Value replaced = write.difference.is_null() ? Value() : dry_run_fields(session, target, replace, replacement);
@@ -105,7 +107,7 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
   Session::Reply reply = send(apply, manifest);
   // If the replace was rejected, the entries of the other installers still show which fields a later update must remove.
   if (!reply.failure && (write.difference.is_null() || !replaced.is_null()))
-    remove_other_installers(session, target, manager_or_default(write.field_manager));
+    remove_other_installers(session, target, manager_or_default(write.field_manager), is_autoscaled);
   return reply;
 }
 

@@ -6,13 +6,20 @@ namespace cli {
 
 namespace {
 
-int run_apply(const Arguments& arguments) { return plan_and_run(arguments); }
+int run_apply(const Arguments& arguments) {
+  if (arguments.has("hook") && (!arguments.has("yes") || arguments.has("dry-run")))
+    throw UsageError("--hook requires --yes, and cannot be used with --dry-run");
+  return plan_and_run(arguments);
+}
 
 }  // namespace
 
 Command apply_command() {
   std::vector<OptionRow> options = execution_options();
   for (const std::string_view name : {"accept", "restart", "replace"}) options.push_back(library_option(name));
+  options.push_back({"hook", "", "NAME@DIGEST", "",
+                     "Run as the Argo CD hook, which 'render --argocd' generates. Takes requests from the annotations of the input, and "
+                     "records them in the ConfigMap NAME"});
   return {"apply",
           "[FILE|DIR|-]...",
           "Install or update a cluster to match the input, in a safe order",

@@ -45,8 +45,17 @@ void take_parameter(const Json& parameter, Arguments& arguments) {
     const auto map = parameter.find("map");
     if (map == parameter.end() || !(map->is_object() || map->is_null())) throw UsageError("the plugin parameter 'settings' must be a map");
     for (const auto& setting : map->items()) arguments.lists["set"].push_back(setting.key() + "=" + text_of(setting.value()));
+  } else if (name == "hookImage") {
+    const std::string image = parameter.value("string", "");
+    if (image.find_first_of(" \t\r\n") != std::string::npos)
+      throw UsageError("the plugin parameter 'hookImage' must not contain white space");
+    if (!image.empty()) arguments.options.emplace("hook-image", image);
+    // An Application outside Argo CD's own namespace is named NAMESPACE_NAME.
+    std::string application = environment("ARGOCD_APP_NAME");
+    std::ranges::replace(application, '_', '-');
+    arguments.options.emplace("application", application.empty() ? "argocd" : application);
   } else {
-    throw UsageError("unknown plugin parameter '" + name + "'; the parameters are 'mode' and 'settings'");
+    throw UsageError("unknown plugin parameter '" + name + "'; the parameters are 'hookImage', 'mode' and 'settings'");
   }
 }
 
@@ -59,7 +68,8 @@ int print_parameters(const Arguments& arguments) {
   print_diagnostics(result, arguments);
   if (!result.ok()) return exit_code(result);
 
-  constexpr const char* kFields[] = {"spec.replicas", "spec.pravega.controllerReplicas", "spec.pravega.segmentStoreReplicas"};
+  // The counts of bookies and ZooKeeper members are not offered, because an edit in the UI bypasses pull request checks.
+  constexpr const char* kFields[] = {"spec.pravega.controllerReplicas", "spec.pravega.segmentStoreReplicas"};
   const Json output = Json::parse(result.output());
   const Json resources = output.contains("items") ? output.at("items") : Json::array({output});
   Json map = Json::object();
@@ -105,7 +115,7 @@ Command parameters_command() {
           "[FILE|DIR|-]...",
           "Print the plugin parameters that Argo CD shows",
           "Print the dynamic parameters of the Argo CD Config Management Plugin as JSON. The 'settings' parameter lists the replica count "
-          "of each component. When you change a value in the Application, 'render --argocd' applies it like --set.\n",
+          "of the controllers and segment stores. When you change a value in the Application, 'render --argocd' applies it like --set.\n",
           {kModeOption, kUnknownFieldsOption, kColorOption, kHelpOption},
           "  pravegagen parameters .\n",
           print_parameters};

@@ -5,6 +5,7 @@
 
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "commands/guard_settings.h"
 #include "io/files.h"
 
 namespace cli {
@@ -70,6 +71,7 @@ spec:
     expression: >-
       variables.desired == 0
       ? 'To stop all pods deliberately, see `pravegagen guard --help`'
+      : variables.isZooKeeper ? 'Restore `replicas` in the ZookeeperCluster'
       : 'Set `replicas` in the custom resource and run `pravegagen apply FILE`'
   validations:
   - expression: object == null || !variables.isBookies || variables.isPermitted
@@ -124,7 +126,7 @@ spec:
 
 int run_guard(const Arguments& arguments) {
   if (!arguments.operands.empty()) throw UsageError("guard takes no input: one policy protects all Pravega deployments of a cluster");
-  const Failure failure = write_all(STDOUT_FILENO, kGuardPolicy, "<stdout>");
+  const Failure failure = write_all(STDOUT_FILENO, std::string(kGuardPolicy) + settings_policies(), "<stdout>");
   return failure ? io_failure(*failure) : kSuccess;
 }
 
@@ -133,11 +135,14 @@ int run_guard(const Arguments& arguments) {
 Command guard_command() {
   return {"guard",
           "",
-          "Print an admission policy that rejects unsafe scale-downs",
-          "Print a ValidatingAdmissionPolicy and its bindings. Install them once per Kubernetes cluster (version 1.30 or later).\n\n"
+          "Print admission policies that reject unsafe changes",
+          "Print ValidatingAdmissionPolicies and their bindings. Install them once per Kubernetes cluster (version 1.30 or later).\n\n"
           "The API server then rejects these changes from any tool: lowering the number of bookies; scaling ZooKeeper below its quorum or "
-          "below three members; and deleting the StatefulSet of either while it has pods. Other StatefulSets are not affected.\n\n"
-          "The steps of 'pravegagen apply', 'plan' and 'teardown' are accepted, because they annotate the StatefulSet first.\n",
+          "below three members; deleting the StatefulSet of either while it has pods; a downgrade, unless the rollout is unfinished; and "
+          "changing an immutable setting or the location of long-term storage. Other applications are not affected.\n\n"
+          "The steps of 'pravegagen apply', 'plan' and 'teardown' are accepted, because they carry a permit. To permit a downgrade or a "
+          "changed setting yourself, set the annotation pravegagen.io/permit-change to any new value in the same update, for example with "
+          "commonAnnotations in the RenderConfig.\n",
           {},
           "  pravegagen guard | kubectl apply -f -\n\n"
           "  # Stop all pods deliberately. The patch uses up the permit.\n"

@@ -11,6 +11,7 @@
 #include "cli/options.h"
 #include "cli/summary.h"
 #include "commands/argocd.h"
+#include "commands/argocd_hook.h"
 #include "fleet/fleet.h"
 #include "io/files.h"
 #include "io/inputs.h"
@@ -61,6 +62,7 @@ int run_render(const Arguments& given) {
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
 
   const bool is_application = arguments.has("argocd") && options.format == pravegagen::Format::yaml;
+  if (arguments.has("hook-image") && !is_application) throw UsageError("the plugin parameter 'hookImage' cannot be used with --output");
   const pravegagen::Result result = bundled          ? pravegagen::bundle(inputs.list, options)
                                     : is_application ? whole_application(inputs.list, options)
                                                      : pravegagen::render(inputs.list, options);
@@ -72,9 +74,10 @@ int run_render(const Arguments& given) {
   }
   tell_unused_namespace(given, result);
   if (arguments.has("summary")) print_summary(inputs.list, options);
+  const std::string hooked = arguments.has("hook-image") ? with_hook(arguments, inputs, result) : "";
   const Failure failure = to_directory
                               ? write_folder(std::string(output.substr(equals + 1)), bundled ? bundled_files(result) : folder_files(result))
-                              : write_all(STDOUT_FILENO, result.output(), "<stdout>");
+                              : write_all(STDOUT_FILENO, hooked.empty() ? result.output() : hooked, "<stdout>");
   return failure ? io_failure(*failure) : kSuccess;
 }
 

@@ -15,6 +15,7 @@
 #include "compare/workload_change.h"
 #include "effective/server_rules.h"
 #include "operations/action_json.h"
+#include "operations/guard_permits.h"
 #include "plan/conflicts.h"
 #include "plan/helm_release.h"
 #include "plan/live_query.h"
@@ -168,24 +169,6 @@ void note_small_claims(const std::vector<ComparedObject>& rendered, const LiveSt
   }
 }
 
-// A tool that has objects of its own undoes the stages, or comes to the end without their waits.
-std::string pause_for(Tool tool) {
-  const std::string merge = " After the last stage, merge the change and then ";
-  switch (tool) {
-    case Tool::argocd:
-      return "Argo CD would revert these stages, so disable automated sync first (argocd app set APP --sync-policy manual)." + merge +
-             "restore the previous sync policy.";
-    case Tool::flux:
-      return "Flux would revert these stages, so suspend it first (flux suspend kustomization NAME)." + merge +
-             "resume Flux (flux resume kustomization NAME).";
-    case Tool::helm: return "These stages do not update the Helm release. After the last stage, run `helm upgrade` with the same input.";
-    case Tool::kubectl:
-    case Tool::kpt:
-    case Tool::applyset: return {};
-  }
-  return {};
-}
-
 std::string written(const Stages& stages, std::string_view purpose, OutputFormat format) {
   if (format == OutputFormat::text) return stages_text(stages);
   if (format == OutputFormat::script) return stages_script(stages, purpose);
@@ -291,8 +274,12 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   protect_foreign_objects(state.foreign, input.before, input.state, stages);
   if (!stages.blockers.empty()) stages.stages.clear();
   add_job_metadata(now.platform.job_metadata, stages);
+  if (state.owner.tool == Tool::kubectl) state.owner.tool = now.platform.tool;
+  // Without the live objects, the manifests lack the tool's tracking, which an apply by its field manager would remove.
+  if (old == OldState::live) write_as(state.owner, stages);
+  guard::permit_changes(input.before, input.after, stages);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
-  const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_for(now.platform.tool);
+  const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_note(state.owner.tool);
   if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
   mask_sentences(stages);
   plan.differences = std::move(input.differences);

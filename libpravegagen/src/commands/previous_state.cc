@@ -5,6 +5,7 @@
 
 #include "compare/object_shapes.h"
 #include "operations/guard_permits.h"
+#include "operations/live_fields.h"
 #include "plan/bookie_heirs.h"
 #include "plan/live_claims.h"
 #include "plan/live_state.h"
@@ -86,6 +87,28 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
   }
 }
 
+// Whether the installer would remove spec.replicas by applying a manifest without it.
+bool installer_owns_count(const Value& live) {
+  if (!at(live, {"metadata", "ownerReferences"}).empty()) return false;
+  bool is_applied = annotation_text(live, kLastAppliedAnnotation).find("\"replicas\":") != std::string_view::npos;
+  for (const Value& entry : items(at(live, {"metadata", "managedFields"}))) {
+    if (at(entry, {"fieldsV1", "f:spec", "f:replicas"}).is_null()) continue;
+    if (entry.text_at("manager") == "autoscaler") return false;
+    is_applied = is_applied || (entry.text_at("operation") == "Apply" && entry.text_at("manager") != "pravegagen");
+  }
+  return is_applied;
+}
+
+// The count of an autoscaled workload is a difference until a plan has taken it from the installer.
+void restore_installed_counts(PreviousState& state) {
+  const ObjectIndex context(state.context);
+  for (ComparedObject& object : state.before) {
+    const ComparedObject* live = is_workload(object) ? context.find(object) : nullptr;
+    if (live != nullptr && at(object.tree, "spec").is_map() && installer_owns_count(live->tree))
+      object.tree.find("spec")->set("replicas", desired_replicas(live->tree));
+  }
+}
+
 }  // namespace
 
 bool compile_despite_rules(const std::vector<Source>& sources, const CompileOptions& options, Run& run, Diagnostics& problems) {
@@ -99,6 +122,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
                          Diagnostics& diagnostics) {
   PreviousState state;
   state.after = std::move(rendered);
+  state.owner = keep_tracking(objects, state.after);
   LiveSide live = live_side(std::move(objects), options.accepted, state.after, diagnostics);
   state.before = std::move(live.objects);
   state.context = std::move(live.state);
@@ -121,6 +145,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
   for (auto* list : {&state.before, &state.after, &state.context, &state.done_jobs, &state.foreign}) {
     if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
   }
+  restore_installed_counts(state);
   accept_live_claims(state.before, state.after, LiveState(state.context), state.notes);
   state.origin = find_origin(state.before, state.after);
   keep_owners(state.before, state.after);

@@ -8,6 +8,7 @@
 
 #include "change/findings.h"
 #include "commands/diff.h"
+#include "plan/sync_tool.h"
 
 namespace pvg {
 
@@ -22,6 +23,7 @@ struct PreviousState {
   std::vector<ComparedObject> foreign;
   std::vector<BookiePool> pools;
   std::vector<std::string> notes;
+  SyncTool owner;
   std::string_view origin;                  // The result of find_origin() for a live state.
   std::optional<Diagnostic> ignored_error;  // The first validation error of the previous input.
 };

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "commands/finding_reports.h"
+#include "plan/plain_apply.h"
 
 namespace pvg {
 
@@ -23,7 +24,16 @@ void report_unusable(const Diagnostics& problems, Diagnostics& diagnostics) {
 void report_findings(const std::vector<Source>& sources, const CompileOptions& options, const PreviousState& state, const Run& now,
                      Diagnostics& diagnostics) {
   FindingReports reports(sources, options, state, now);
-  std::vector<change::Finding> findings = change_findings(state, now, state.after, filled_differences(state.before, state.after));
+  RolloutInput input;
+  input.differences = filled_differences(state.before, state.after);
+  std::vector<change::Finding> findings = change_findings(state, now, state.after, input.differences);
+  const auto mentions_plan = [](const change::Finding& finding) { return finding.verdict >= change::Verdict::prefers_plan; };
+  if (!input.differences.empty() && !diagnostics.has_errors() && std::ranges::none_of(findings, mentions_plan)) {
+    input.before = state.before;
+    input.after = state.after;
+    input.clusters = cluster_names(now.program);
+    if (std::optional<Diagnostic> omitted = omitted_by_plain_apply(input, now.platform.tool)) diagnostics.add(std::move(*omitted));
+  }
   std::erase_if(findings, [&](const change::Finding& finding) { return reports.accepts(finding); });
   std::vector<Diagnostic> located = reports.locate(findings);
   for (std::size_t i = 0; i < findings.size(); ++i) {

@@ -13,8 +13,13 @@ kube::Object size_job(const ZookeeperModel& model, const kube::PodTemplate& serv
   kube::Job& out = std::get<kube::Job>(object);
   Value labels;
   for (const auto& [key, value] : job.labels) labels.set(key, value);
-  const Value container =
-      Value::map({{"command", Value::list({"bash", "-c", job.script})}, {"name", "size"}, {"resources", job.resources}});
+  // A tool can create the Job although the guard has rejected the new size in the ConfigMap.
+  const Value key = Value::map({{"key", "env.sh"}, {"name", model.config.name}, {"optional", true}});
+  const Value variable = Value::map({{"name", "ENV_SH"}, {"valueFrom", Value::map({{"configMapKeyRef", key}})}});
+  const Value container = Value::map({{"command", Value::list({"bash", "-c", job.script})},
+                                      {"env", Value::list({variable})},
+                                      {"name", "size"},
+                                      {"resources", job.resources}});
   out.pod.merged = job_pod(server.merged.is_null() ? kube::pod_template_value(server) : server.merged, JobRole::client, container, labels);
   out.pod.merged.find("spec")->set("restartPolicy", "OnFailure");
   add_job_metadata(model.workload.job_metadata, JobRole::client, out.pod.merged);

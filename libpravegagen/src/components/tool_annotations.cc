@@ -1,6 +1,7 @@
 #include "components/tool_annotations.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <map>
 #include <string>
@@ -91,15 +92,24 @@ void add_link(const Graph& graph, const Node& node, TextMap& annotations) {
                       (is_secure(graph, node.origin) ? "https://" : "http://") + host + ":" + std::to_string(port->port) + "/v1/scopes");
 }
 
+// Only a plan removes bookies and ZooKeeper members safely, and until then their pods need these objects.
+bool serves_stored_data(const Node& node) {
+  constexpr std::array kNeeded = {Role::workload,    Role::service_account, Role::config_map,       Role::topology,         Role::secret,
+                                  Role::certificate, Role::service,         Role::headless_service, Role::disruption_budget};
+  return (node.component == Component::zookeeper || node.component == Component::bookie) && std::ranges::count(kNeeded, node.role) > 0;
+}
+
+void add_sync_option(std::string_view option, TextMap& annotations) {
+  constexpr std::string_view kSyncOptions = "argocd.argoproj.io/sync-options";
+  annotations.set(kSyncOptions, concat({annotations.contains(kSyncOptions) ? annotations.at(kSyncOptions) + "," : "", option}));
+}
+
 void tell_argocd(const Graph& graph, const Node& node, int wave, TextMap& annotations) {
   annotations.emplace("argocd.argoproj.io/sync-wave", std::to_string(wave));
   // Kinds of other projects may be defined by the same sync.
   const bool is_foreign = node.role == Role::pod_monitor || node.role == Role::alerts || node.role == Role::certificate;
-  if (is_foreign) {
-    constexpr std::string_view kSyncOptions = "argocd.argoproj.io/sync-options";
-    annotations.set(kSyncOptions,
-                    (annotations.contains(kSyncOptions) ? annotations.at(kSyncOptions) + "," : "") + "SkipDryRunOnMissingResource=true");
-  }
+  if (is_foreign) add_sync_option("SkipDryRunOnMissingResource=true", annotations);
+  if (serves_stored_data(node)) add_sync_option("Prune=false", annotations);
   // Argo CD does not prune by default, so an ordinary Job would still be complete when the ensemble returns to an earlier size.
   if (node.role == Role::size_job) {
     annotations.emplace("argocd.argoproj.io/hook", "Sync");
@@ -147,6 +157,7 @@ void add_tool_annotations(const Platform& platform, const Foundations& foundatio
     const int wave = *each++;
     TextMap& annotations = metadata_of(node.object).annotations;
     if (platform.tool == Tool::argocd) tell_argocd(graph, node, wave, annotations);
+    if (platform.tool == Tool::flux && serves_stored_data(node)) annotations.emplace("kustomize.toolkit.fluxcd.io/prune", "disabled");
     // A Kustomization can change the Job's immutable pod template without changing its name.
     if (platform.tool == Tool::flux && node.role == Role::size_job) annotations.emplace("kustomize.toolkit.fluxcd.io/force", "enabled");
     if (platform.tool == Tool::flux && holds_variable(tree_of(node))) {

@@ -27,6 +27,12 @@ std::string pod_problem(const Value& pod) {
 
 std::string content_key(const Value& object) { return concat({metadata_text(object, "namespace"), "/", reference_of(object).title()}); }
 
+// Restarts and other programs annotate the pod template, so only the checksum among its annotations counts.
+Value revertible_content(const Value& object) {
+  const Value& pod = at(object, {"spec", "template"});
+  return Value::list({at(object, "data"), at(pod, "spec"), annotation_text(pod, "pravegagen.io/checksum")});
+}
+
 }  // namespace
 
 Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::function<std::vector<Value>(const std::string&)>& events) {
@@ -91,6 +97,22 @@ std::string KnownContent::first_changed(const std::vector<Task>& tasks, Cluster&
       if (object.kind == "Job" || object.kind == "Pod") continue;
       const Value live = cluster.find(object);
       if (live.is_null() ? action.is<op::Apply>() : !is_known(live)) return object.title();
+    }
+  }
+  return {};
+}
+
+void RevertDetector::watch(const Value& stored) {
+  for (const Value& item : items(at(stored, "items"))) watch(item);
+  if (stored.text_at("kind") == "ConfigMap" || is_workload(named_object(reference_of(stored)))) written_[content_key(stored)] = stored;
+}
+
+std::string RevertDetector::first_reverted(Cluster& cluster) const {
+  std::map<std::string_view, std::vector<ObjectRef>> by_namespace;
+  for (const auto& [key, object] : written_) by_namespace[metadata_text(object, "namespace")].push_back(reference_of(object));
+  for (const auto& [namespace_, names] : by_namespace) {
+    for (const Value& live : cluster.get(names)) {
+      if (revertible_content(live) != revertible_content(written_.at(content_key(live)))) return reference_of(live).title();
     }
   }
   return {};

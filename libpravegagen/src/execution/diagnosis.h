@@ -39,4 +39,16 @@ class KnownContent {
   std::map<std::string, std::string> digests_;
 };
 
+// Notices when a GitOps controller reverts a ConfigMap or a pod template that the plan has written.
+class RevertDetector {
+ public:
+  // The value is an object or a List, as the API server has stored it.
+  void watch(const Value& stored);
+  // Returns the title of a reverted object, or an empty string.
+  [[nodiscard]] std::string first_reverted(Cluster& cluster) const;
+
+ private:
+  std::map<std::string, Value> written_;
+};
+
 }  // namespace pvg::execution

@@ -2,7 +2,10 @@
 
 #include <string>
 
+#include "model/checksum.h"
+#include "operations/guarded_settings.h"
 #include "operations/steps.h"
+#include "value/json_writer.h"
 
 namespace pvg::guard {
 
@@ -10,6 +13,25 @@ namespace {
 
 Value permit_patch(const Value& from, const Value& to) {
   return Value::map({{"metadata", Value::map({{"annotations", Value::map({{kPermitReplicas, to}, {kPermitFromReplicas, from}})}})}});
+}
+
+// `current` has the objects as they are before the actions run.
+void permit_updates(const ObjectIndex& current, const ObjectIndex& rendered, std::vector<Action>& actions) {
+  constexpr std::string_view kPermitChange = "pravegagen.io/permit-change";
+  for (auto action = actions.begin(); action != actions.end(); ++action) {
+    if (!action->is<op::Change>()) continue;
+    const ComparedObject* old = current.find(named_object(action->object));
+    const ComparedObject* object = rendered.find(named_object(action->object));
+    Value& manifest = action->manifests()->objects.front();
+    if (old == nullptr || object == nullptr || !at(manifest, {"metadata", "ownerReferences"}).empty()) continue;
+    if (!needs_permit(object->node->component, old->tree, manifest)) continue;
+    Action revoke = steps::annotate("Remove the guard's permit from " + title_of(*object), *object, kPermitChange,
+                                    at(manifest, {"metadata", "annotations", kPermitChange}));
+    revoke.object = action->object;
+    revoke.preconditions.is_owned = action->preconditions.is_owned;
+    set_metadata_entry(manifest, "annotations", kPermitChange, checksum(compact_json(manifest)));
+    action = actions.insert(action + 1, revoke);
+  }
 }
 
 }  // namespace
@@ -32,6 +54,15 @@ Action revoke_permit(const ComparedObject& set) {
 
 Action permit_deletion(const ComparedObject& set) {
   return steps::annotate("Annotate " + title_of(set) + " to permit its deletion", set, "pravegagen.io/permit-deletion", "true");
+}
+
+void permit_changes(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after, Stages& stages) {
+  const ObjectIndex old(before);
+  const ObjectIndex rendered(after);
+  for (Stage& stage : stages.stages) {
+    permit_updates(old, rendered, stage.actions);
+    permit_updates(rendered, rendered, stage.rollback);
+  }
 }
 
 }  // namespace pvg::guard

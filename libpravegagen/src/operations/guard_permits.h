@@ -30,4 +30,7 @@ void scale_down(const ComparedObject& set, std::int64_t from, std::int64_t to, s
 // Permits the deletion of a StatefulSet with its pods. The action does nothing if the StatefulSet is already deleted.
 [[nodiscard]] Action permit_deletion(const ComparedObject& set);
 
+// Adds a permit to each update that lowers a version or changes an immutable setting, and an action that removes the permit afterward.
+void permit_changes(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after, Stages& stages);
+
 }  // namespace pvg::guard

@@ -24,6 +24,12 @@ Value annotation_patch(std::string_view key, Value value) {
   return Value::map({{"metadata", Value::map({{"annotations", Value::map({{key, std::move(value)}})}})}});
 }
 
+void set_metadata_entry(Value& manifest, std::string_view field, std::string_view key, Value text) {
+  Value entries = members(at(manifest, {"metadata", field}));
+  entries.set(key, std::move(text));
+  manifest.find("metadata")->set(field, std::move(entries));
+}
+
 }  // namespace pvg
 
 namespace pvg::steps {

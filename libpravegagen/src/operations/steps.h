@@ -20,6 +20,8 @@ namespace pvg {
 [[nodiscard]] ComparedObject named_claim(std::string_view namespace_, std::string_view name);
 // Returns the merge patch that sets an annotation. A null value removes it.
 [[nodiscard]] Value annotation_patch(std::string_view key, Value value);
+// Sets a label or an annotation.
+void set_metadata_entry(Value& manifest, std::string_view field, std::string_view key, Value text);
 
 }  // namespace pvg
 

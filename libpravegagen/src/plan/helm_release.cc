@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "operations/steps.h"
 #include "program/metadata.h"
 
 namespace pvg {
@@ -34,12 +35,6 @@ const ComparedObject* release_source_of(const ComparedObject& object, const Roll
     if (source == nullptr) source = &one;
   }
   return source;
-}
-
-void set_metadata_entry(Value& manifest, std::string_view field, std::string_view key, std::string_view text) {
-  Value entries = at(manifest, {"metadata", field});
-  entries.set(key, text);
-  manifest.find("metadata")->set(field, std::move(entries));
 }
 
 void write_as_helm(Action& action, const RolloutInput& input) {

@@ -36,12 +36,17 @@ std::string secrets_digest(const Value& resource, Answers& answers, Snapshot& sn
 
 }  // namespace
 
-Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot) {
+Value written_requests(const Value& resource) {
   Value out = Value::map({{"restart", annotation(resource, "restart")},
                           {"replace", annotation(resource, "replace")},
-                          {"triggerRollingRestart", at(resource, {"spec", "triggerRollingRestart"}) == Value(true) ? "true" : ""},
-                          {"secrets", secrets_digest(resource, answers, snapshot)}});
+                          {"triggerRollingRestart", at(resource, {"spec", "triggerRollingRestart"}) == Value(true) ? "true" : ""}});
   erase_if(out.members(), [](const Member& request) { return request.value.string().empty(); });
+  return out;
+}
+
+Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot) {
+  Value out = written_requests(resource);
+  if (std::string digest = secrets_digest(resource, answers, snapshot); !digest.empty()) out.set("secrets", std::move(digest));
   return out;
 }
 

@@ -10,6 +10,9 @@
 
 namespace pvg::reconcile {
 
+// Returns the requests in the annotations and the spec of a resource.
+[[nodiscard]] Value written_requests(const Value& resource);
+
 // Returns the current value of each request of a resource. It reads the authentication Secrets, but does not keep them in the snapshot.
 [[nodiscard]] Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot);
 

@@ -153,6 +153,7 @@ spec:
     - {key: .metadata.deletionTimestamp, operator: DoesNotExist}
     - {key: .status.phase, operator: In, values: [Running]}
     - {key: .spec.restartPolicy, operator: In, values: [Never, OnFailure]}  # Pods of Jobs, and test hooks of Helm.
+    - {key: '.metadata.labels["app.kubernetes.io/name"]', operator: NotIn, values: [pravegagen-hook]}  # ../gitops runs these.
   delay:
     durationMilliseconds: 1000
     durationFrom: {expressionFrom: '.metadata.annotations["plane/run-for"]'}

@@ -6,9 +6,9 @@ import subprocess
 
 from .cases import ROOT, load_all
 from .live import PATIENCE, wait_until
-from .planning import BK, PLANS, ZK, Cluster, checked, edited
+from .planning import BK, PLANS, PV, ZK, Cluster, checked, edited
 
-DENIED = "ValidatingAdmissionPolicy 'pravegagen-guard'"
+DENIED = "ValidatingAdmissionPolicy 'pravegagen-guard"
 PERMIT = "pravegagen.io/permit-replicas"
 PERMIT_FROM = "pravegagen.io/permit-from-replicas"
 BOOKIES = "removes bookies without decommissioning them, which can lose data. Set `replicas` in the custom resource and run `pravegagen apply"
@@ -115,6 +115,43 @@ def with_permits(cluster):
     return failures
 
 
+def with_settings(cluster, mode):
+    base = edited(load_all((PLANS / "base.yaml").read_text().replace("namespace: plans", f"namespace: {cluster.namespace}")), {(PV, "spec/version"): "0.12.0"})
+    storage = (PV, "spec/pravega/longtermStorage/filesystem/persistentVolumeClaim/claimName")
+    counts = {(PV, f"spec/pravega/options/{server}.containerCount"): "4" for server in ("controller", "pravegaservice")}
+
+    def apply(reason, changes, *flags):
+        path = cluster.folder / "manifests.yaml"
+        path.write_text(cluster.tool("render", mode, cluster.file("input", edited(base, {storage: "first", **changes}))))
+        return cluster.expect(reason, "apply", "--server-side", "-f", path, *flags)
+
+    def image(reason, version):
+        return cluster.expect(reason, "set", "image", "sts/bk-bookie", f"bookie=registry:5000/bookkeeper:{version}")
+
+    def rename(reason, name, permit):
+        patch = {"metadata": {"annotations": {"pravegagen.io/permit-change": permit}}, "data": {"PRAVEGA_CLUSTER_NAME": name}}
+        return cluster.expect(reason, "patch", "configmap/bk-bookie", "-p", json.dumps(patch))
+
+    failures = apply(None, {(BK, "spec/replicas"): 4})
+    for reason, changes in ((None, counts), ("container.count cannot", dict.fromkeys(counts, "8")), ("long-term storage", {storage: "second"}),
+                            ("BK_journalDirectories cannot", {(BK, "spec/options/journalDirectories"): "/bk/other"})):
+        failures += apply(reason, {(BK, "spec/replicas"): 4, **changes}, "--dry-run=server")
+    failures += rename("PRAVEGA_CLUSTER_NAME", "a", None) + rename(None, "a", "once") + rename("PRAVEGA_CLUSTER_NAME", "b", "once")
+    failures += cluster.expect(None, "wait", "sts/bk-bookie", "--for=jsonpath={.status.readyReplicas}=4", f"--timeout={PATIENCE}s") + image("downgrade", "0.9.0")
+    failures += cluster.expect(None, "patch", "sts/bk-bookie", "-p", '{"spec":{"template":{"metadata":{"annotations":{"plane/ready":"false"}}}}}')
+    return failures + image(None, "0.14.0") + image(None, "0.13.0")
+
+
+def with_releases(cluster):
+    """The objects of each released commit can be updated to today's."""
+    failures = cluster.expect(None, "create", "namespace", "streams")
+    path = cluster.folder / "manifests.yaml"
+    for commit in ("69744f7", "eb6d549", "06c057b4", "HEAD"):
+        path.write_bytes(subprocess.check_output(["git", "-C", ROOT, "show", f"{commit}:golden/hardened/minimal/expected.yaml"]))
+        failures += verdict(cluster.plane.kubectl("apply", "--server-side", "-f", path), None)
+    return failures
+
+
 def with_deletions(cluster):
     failures = cluster.expect(DELETION, "delete", "sts/bk-bookie") + cluster.expect(DELETION, "delete", "sts/zk", "--cascade=foreground")
     failures += cluster.expect(None, "delete", "sts/zk", "--cascade=orphan")
@@ -180,11 +217,11 @@ def after_reinstallation(cluster):
 def type_warnings(plane):
     api = plane.api()
 
-    def status():
-        return api.get("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy", None, "pravegagen-guard").body.get("status", {})
+    def results():
+        return [one.get("status", {}).get("typeChecking") for one in api.items("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy")]
 
-    wait_until("the type check", PATIENCE, lambda: None if "typeChecking" in status() else "no result")
-    return [warning["warning"] for warning in status()["typeChecking"].get("expressionWarnings", [])]
+    wait_until("the type check", PATIENCE, lambda: "no result" if None in results() else None)
+    return [warning["warning"] for result in results() for warning in result.get("expressionWarnings", [])]
 
 
 def run(plane, report, pravegagen, folder):
@@ -201,6 +238,9 @@ def run(plane, report, pravegagen, folder):
     checked(report, "guard: kubectl scale, apply and patch", lambda: with_kubectl(cluster, "--mode=hardened"))
     checked(report, "guard: the same in operator mode", lambda: with_kubectl(namespace("operator"), "--mode=operator"))
     checked(report, "guard: a permit allows one count, once", lambda: with_permits(cluster))
+    for mode in ("hardened", "operator"):
+        checked(report, f"guard: versions and settings in {mode} mode", functools.partial(with_settings, namespace(f"settings-{mode}"), f"--mode={mode}"))
+    checked(report, "guard: objects of earlier releases", lambda: with_releases(namespace("releases")))
     checked(report, "guard: other StatefulSets are not affected", lambda: with_others(cluster))
     checked(report, "guard: deletion of StatefulSets and of the namespace", lambda: with_deletions(cluster))
     for name, helm in helms.items():

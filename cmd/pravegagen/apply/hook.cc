@@ -1,0 +1,78 @@
+#include "apply/hook.h"
+
+#include <utility>
+
+#include "apply/run_stages.h"
+#include "apply/transport.h"
+#include "apply/update.h"
+#include "cli/options.h"
+#include "model/checksum.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
+#include "reconcile/requests.h"
+#include "reconcile/resource_groups.h"
+#include "text/trim.h"
+#include "value/json_writer.h"
+
+namespace cli {
+
+using pvg::Value;
+namespace reconcile = pvg::reconcile;
+
+std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options) {
+  options.format = pravegagen::Format::list;
+  return pvg::checksum(pravegagen::render(inputs, options).output());
+}
+
+Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options) : session_(session) {
+  const std::vector<std::string_view> parts = pvg::split(flag, '@');
+  if (parts.size() != 2 || parts[0].empty()) throw UsageError("--hook must be NAME@DIGEST, as 'render --argocd' generates it");
+  if (parts[1] != manifests_digest(inputs.list, options)) {
+    throw Stopped(
+        kInvalidInput,
+        "nothing was changed: the hook renders other manifests than the plugin; set the parameter hookImage to the plugin's image");
+  }
+  state_ = {"v1", "ConfigMap", options.default_namespace, std::string(parts[0])};
+  const Value state = Transport(session).find(state_);
+  if (!state.is_null() && at(state, {"metadata", "labels"}).text_at("app.kubernetes.io/name") != "pravegagen-hook")
+    throw Stopped(kDifferences, "nothing was changed: " + state_.title() + " belongs to another application");
+  const Value handled = parse_json(std::string(at(state, "data").text_at("handled")));
+  options.format = pravegagen::Format::json;
+  const Value all = parse_json(std::string(pravegagen::fill_defaults(inputs.list, options).output()));
+  for (Value resource : all.find("items") == nullptr ? Value::List{all} : items(at(all, "items"))) {
+    const Value requests = reconcile::written_requests(resource);
+    // A request that the resource already has in its first sync counts as handled.
+    const Value* known = handled.find(reconcile::resource_title(resource));
+    resource.set("status", Value::map({{"pravegagen", Value::map({{"handled", known == nullptr ? requests : *known}})}}));
+    reconcile::add_pending_requests(resource, requests, options.restart, options.replace);
+    for (std::string& key : reconcile::comma_separated(reconcile::annotation(resource, "accept")))
+      options.accepted.push_back(std::move(key));
+    resources_.push_back(std::move(resource));
+  }
+}
+
+void Hook::accept_restarts(const Value& plan) {
+  const pvg::execution::Execution execution = execution_of(plan);
+  for (const pvg::execution::Task& task : execution.tasks()) {
+    const pvg::ObjectRef& workload = task.action.object;
+    const Value live = task.action.is<pvg::op::Restart>() ? Transport(session_).find(workload) : Value();
+    if (live.is_null() || annotation_text(live, pvg::kRestartAnnotation) == pvg::kRestartAwaitsCertificate) continue;
+    session_.run(workload.namespace_, {"patch", kubectl_argument(workload), "--type=merge", "--field-manager=pravegagen", "-p",
+                                       compact_json(pvg::annotation_patch(pvg::kRestartAnnotation, pvg::kRestartRequested))});
+  }
+  record(false);
+}
+
+void Hook::record(bool is_replaced) {
+  Value handled;
+  for (const Value& resource : resources_) {
+    handled.set(reconcile::resource_title(resource),
+                reconcile::handled_requests(resource, reconcile::written_requests(resource), true, is_replaced));
+  }
+  const Value metadata = Value::map({{"name", state_.name}, {"labels", Value::map({{"app.kubernetes.io/name", "pravegagen-hook"}})}});
+  const Value data = Value::map({{"handled", compact_json(handled)}});
+  session_.run(state_.namespace_, server_side_apply("pravegagen"),
+               compact_json(Value::map({{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", metadata}, {"data", data}})));
+}
+
+}  // namespace cli

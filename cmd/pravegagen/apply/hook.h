@@ -1,0 +1,33 @@
+// The state of `apply --hook`: it takes its requests from annotations, as the operator does, and records them in a ConfigMap.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "apply/session.h"
+#include "io/inputs.h"
+#include "operations/operation.h"
+
+namespace cli {
+
+// The hook compares this digest with that of the plugin, because Argo CD would apply any difference without a plan.
+[[nodiscard]] std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options);
+
+class Hook {
+ public:
+  // Adds the acknowledgments and the pending requests to the options. Throws Stopped.
+  Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options);
+
+  // Stores the restarts of the plan in the workloads, where every later plan finds them, and then records them as handled.
+  void accept_restarts(const pvg::Value& plan);
+  void record_completion() { record(true); }
+
+ private:
+  void record(bool is_replaced);
+
+  Session& session_;
+  pvg::ObjectRef state_;
+  std::vector<pvg::Value> resources_;  // Each has its handled requests in its status.
+};
+
+}  // namespace cli

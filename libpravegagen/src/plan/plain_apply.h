@@ -1,0 +1,14 @@
+// Compares a plan with what a tool does when it merely applies the manifests.
+#pragma once
+
+#include <optional>
+
+#include "model/platform.h"
+#include "plan/rollout.h"
+
+namespace pvg {
+
+// Returns a warning about the first step or ordering of the plan that the tool would omit.
+[[nodiscard]] std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool tool);
+
+}  // namespace pvg
