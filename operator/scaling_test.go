@@ -24,6 +24,40 @@ func TestBookiesScaleDown(t *testing.T) {
 	})
 }
 
+func TestAutoscaledBookies(t *testing.T) {
+	scenario(t, "steady", func(m *managed) {
+		m.install("{replicas: 5}")
+		others := m.podsOf("zk", "pv-pravega-segment-store")
+		m.apply("---\n{apiVersion: pravegagen.io/v1alpha1, kind: RenderConfig, metadata: {name: config}, spec: {autoscaling: {bookie: {min: 4, max: 6, writeRate: 1Mi}}}}")
+		autoscaler := pravegagen.Read{APIVersion: "autoscaling/v2", Kind: "HorizontalPodAutoscaler", Namespace: m.namespace, Name: bookies}
+		m.until("the autoscaler", func() error {
+			_, err := m.admin.Read(m.Context(), autoscaler)
+			return err
+		})
+		// A GitOps repository omits the count.
+		m.patch(bkKind, "bk", "{spec: {replicas: null}}")
+		m.allReady()
+		request := must(m.admin.request("GET", pravegagen.Reference{APIVersion: apiVersion(bkKind), Kind: bkKind, Namespace: m.namespace, Name: "bk"}))
+		scale := parse(must(send(m.Context(), request.SubResource("scale"))))[0]
+		selector, _ := field(scale, "status.selector").(string)
+		pods := parse(must(m.admin.Read(m.Context(), pravegagen.Read{APIVersion: "v1", Kind: "Pod", Namespace: m.namespace, LabelSelector: selector})))
+		if fmt.Sprint(field(scale, "spec.replicas")) != "5" || len(pods) != 5 {
+			m.Fatalf("%v matches %d pods", scale, len(pods))
+		}
+		m.patch(bkKind, "bk", "{spec: {replicas: 4}}")
+		m.allReady()
+		m.hasBookies(4)
+		m.unchanged(others)
+
+		// Scaling does not approve a restart.
+		first := m.podsOf("zk")
+		m.patch("StatefulSet", "zk", "{spec: {template: {spec: {terminationGracePeriodSeconds: 77}}}}")
+		m.awaitRecreated(first)
+		m.patch(bkKind, "bk", "{spec: {replicas: 5}}")
+		m.awaitText(bkKind, "bk", "Stalled", "ApprovalRequired")
+	})
+}
+
 func isDecommission(write *pravegagen.Write) bool {
 	return write.Verb == pravegagen.VerbApply && write.Object.Name == "bk-bookie-4-decommission"
 }

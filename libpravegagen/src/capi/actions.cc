@@ -26,14 +26,23 @@ std::string given_or(const std::optional<std::string>& given, std::string_view o
 
 std::string argument(const Request& request) { return request.arguments.empty() ? std::string() : request.arguments.front(); }
 
+// The actions that only describe an input also serve the users of the operator, so they do not call this function.
+CompileOptions without_operator(const Request& request, Severity severity = Severity::error) {
+  CompileOptions options = request.options;
+  options.without_operator = severity;
+  return options;
+}
+
 void render(const Request& request, pvg_result& made) {
-  made.compiled = request.format == PVG_FORMAT_OBJECTS ? pvg::render_objects(made.sources, request.options, made.object_texts)
-                                                       : pvg::render(made.sources, request.options, output_format(request.format));
+  made.compiled = request.format == PVG_FORMAT_OBJECTS
+                      ? pvg::render_objects(made.sources, without_operator(request), made.object_texts)
+                      : pvg::render(made.sources, without_operator(request), output_format(request.format));
 }
 
 void validate(const Request& request, pvg_result& made) {
-  made.compiled = request.source_count < made.sources.size() ? validate_change(made.sources, request.source_count, request.options)
-                                                             : pvg::validate(made.sources, request.options);
+  made.compiled = request.source_count < made.sources.size()
+                      ? validate_change(made.sources, request.source_count, without_operator(request, Severity::warning))
+                      : pvg::validate(made.sources, without_operator(request, Severity::warning));
 }
 
 void live_status(const Request& request, pvg_result& made) {
@@ -68,7 +77,7 @@ constexpr Action kActions[] = {
     {"render", "render", "", "inputs", render},
     {"bundle", "render", "", "inputs",
      [](const Request& request, pvg_result& made) {
-       made.compiled = bundle(made.sources, request.options, output_format(request.format), made.object_texts);
+       made.compiled = bundle(made.sources, without_operator(request), output_format(request.format), made.object_texts);
      }},
     {"validate", "validate", "", "inputs|old", validate},
     {"default", "default", "", "inputs",
@@ -93,8 +102,8 @@ constexpr Action kActions[] = {
      }},
     {"diff", "diff", "", "inputs|old|live|objects",
      [](const Request& request, pvg_result& made) {
-       made.compiled =
-           difference(made.sources, request.source_count, request.old_state, request.options, output_format(request.format), made.findings);
+       made.compiled = difference(made.sources, request.source_count, request.old_state, without_operator(request),
+                                  output_format(request.format), made.findings);
      }},
     {"advise_scale", "plan", "scale", "inputs",
      [](const Request& request, pvg_result& made) {
@@ -102,12 +111,12 @@ constexpr Action kActions[] = {
      }},
     {"plan", "plan", "", "inputs|old|live",
      [](const Request& request, pvg_result& made) {
-       made.compiled = plan_change(made.sources, request.source_count, request.old_state, request.options, output_format(request.format),
-                                   made.findings);
+       made.compiled = plan_change(made.sources, request.source_count, request.old_state, without_operator(request),
+                                   output_format(request.format), made.findings);
      }},
     {"next", "next", "", "inputs|live",
      [](const Request& request, pvg_result& made) {
-       made.compiled = next(made.sources, request.source_count, request.options, given_or(request.given.now));
+       made.compiled = next(made.sources, request.source_count, without_operator(request), given_or(request.given.now));
      }},
     {"reconcile", "reconcile", "", "inputs|live",
      [](const Request& request, pvg_result& made) {
@@ -125,12 +134,12 @@ constexpr Action kActions[] = {
     {"live_status", "status", "", "inputs|live|arguments", live_status},
     {"adopt", "adopt", "", "inputs|live",
      [](const Request& request, pvg_result& made) {
-       made.compiled = adopt(made.sources, request.source_count, request.options, output_format(request.format), made.findings);
+       made.compiled = adopt(made.sources, request.source_count, without_operator(request), output_format(request.format), made.findings);
      }},
     {"fn", "fn", "", "inputs",
      [](const Request& request, pvg_result& made) {
        made.answers_errors = true;
-       made.compiled = run_function(made.sources, request.options);
+       made.compiled = run_function(made.sources, without_operator(request));
      }},
     {"explain_survival", "explain", "survives", "inputs",
      [](const Request& request, pvg_result& made) {

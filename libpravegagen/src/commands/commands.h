@@ -41,6 +41,8 @@ struct CompileOptions {
   std::vector<std::string> accepted;  // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
   std::vector<std::string> restart;   // The components that a plan restarts, such as "segment-store".
   std::vector<std::string> replace;   // The names of the pods that a plan replaces.
+  // If it is set, settings that only the pravegagen operator can carry out are reported with this severity.
+  std::optional<Severity> without_operator;
 };
 
 struct RenderedObject {

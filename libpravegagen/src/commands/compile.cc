@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "commands/autoscaled_bookies.h"
 #include "commands/overlay.h"
 #include "components/components.h"
 #include "components/finish.h"
@@ -20,6 +21,7 @@
 #include "resolve/lost_settings.h"
 #include "resolve/resolve.h"
 #include "resources/operator_values.h"
+#include "rules/bookie_autoscaling.h"
 #include "rules/links.h"
 #include "rules/monitoring.h"
 #include "rules/operator_status.h"
@@ -237,6 +239,7 @@ Run read_again(std::vector<Document> documents, const std::vector<Source>& sourc
 }
 
 void complete(const std::vector<Source>& sources, const CompileOptions& options, Run& run, Diagnostics& diagnostics) {
+  const FewestBookies at_minimum(run);
   const bool explicit_mode = options.mode || run.config.spec.mode;
   for (InputConfigMap& map : run.program.config_maps) settle_namespace(map, run, options);
   for_each_resource(run.program, [&](auto& resource) {
@@ -254,6 +257,7 @@ void complete(const std::vector<Source>& sources, const CompileOptions& options,
   if (run.mode == Mode::hardened) {
     check_platform(run.program, run.config, diagnostics);
     check_zookeeper_clients(run.program, run.links, run.platform.network_policies, diagnostics);
+    if (autoscales_bookies(run)) check_bookie_autoscaling(run.program, run.links, run.config, options.without_operator, diagnostics);
     check_digests(run.config, diagnostics);
   } else {
     check_ignored_platform(run.config, diagnostics);
@@ -285,6 +289,7 @@ void check_servers_only(const std::vector<Source>& sources, const CompileOptions
 }
 
 void compile(Run& run, Diagnostics& diagnostics) {
+  const FewestBookies at_minimum(run);
   run.model = resolve(run.program, run.links, run.platform, run.mode);
   if (run.mode == Mode::hardened) check_lost_settings(run.model, run.config, diagnostics);
   run.graph = build_graph(run.model);

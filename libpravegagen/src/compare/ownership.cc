@@ -28,6 +28,7 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
     {"ZookeeperCluster", "ConfigMap", "-configmap -zookeeper-dashboard"},
     {"ZookeeperCluster", "ServiceAccount PrometheusRule", "-zookeeper"},
     {"BookkeeperCluster", "StatefulSet PodDisruptionBudget NetworkPolicy PodMonitor ServiceAccount PrometheusRule", "-bookie"},
+    {"BookkeeperCluster", "HorizontalPodAutoscaler", "-bookie"},
     {"BookkeeperCluster", "Service", "-bookie-headless"},
     {"BookkeeperCluster", "ConfigMap", "-bookie -bookie-topology -bookie-dashboard"},
     {"PravegaCluster", "Deployment", "-pravega-controller"},

@@ -56,6 +56,7 @@ void add_bookie(const BookieModel& model, Graph& graph) {
     if (model.topology) add(Role::topology, build::config_map(*model.topology, model.workload));
     add(Role::headless_service, headless_service(model));
     add(Role::disruption_budget, build::disruption_budget(model.workload));
+    if (model.autoscaler) add_autoscaler(*model.autoscaler, model.config.name, model.workload, Component::bookie, graph);
   }
   add(Role::workload, stateful_set(model));
 }

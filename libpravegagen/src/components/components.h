@@ -20,7 +20,8 @@ void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workloa
 // What is made on request; nothing when the workload has none.
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph);
 void add_certificate(const WorkloadModel& workload, Component component, Graph& graph);
-void add_autoscaler(const WorkloadModel& workload, Component component, Graph& graph);
+void add_autoscaler(const AutoscalerModel& model, const std::string& name, const WorkloadModel& workload, Component component,
+                    Graph& graph);
 // Objects of the Prometheus operator and of Grafana.
 void add_monitoring(const MonitoringModel& model, Graph& graph);
 

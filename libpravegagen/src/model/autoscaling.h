@@ -1,5 +1,4 @@
-// Autoscalers for the two components without data of their own. Bookies and ZooKeeper members hold data and are never scaled
-// by a machine.
+// The metrics and the pace of each HorizontalPodAutoscaler.
 #pragma once
 
 #include "model/model.h"
@@ -11,5 +10,7 @@ namespace pvg::hardened {
 // as many pods as there may be. Nothing changes without an autoscaler.
 void autoscale_controller(const Platform& platform, WorkloadModel& workload);
 void autoscale_segment_store(const Platform& platform, WorkloadModel& workload);
+
+[[nodiscard]] std::optional<AutoscalerModel> bookie_autoscaler(const Platform& platform, std::string_view cluster);
 
 }  // namespace pvg::hardened

@@ -167,15 +167,13 @@ struct ClaimModel {
   bool typed = false;  // the template carries apiVersion and kind
 };
 
-// A HorizontalPodAutoscaler, by the use of processor time of the server's own container.
+// The spec of a HorizontalPodAutoscaler.
 struct AutoscalerModel {
-  std::string target_kind;
-  std::string container;
   std::int32_t min = 0;
   std::int32_t max = 0;
-  std::int32_t cpu_percent = 0;            // of the request
-  std::int32_t stabilization_seconds = 0;  // of calm before pods go
-  std::int32_t pause_seconds = 0;          // between one pod that goes and the next
+  Value target;
+  Value metric;
+  Value behavior;
 };
 
 // The other end of a connection: pods, or addresses.
@@ -410,6 +408,7 @@ struct BookieModel {
   std::vector<SecretMount> secrets;
   std::vector<ClaimModel> claims;
   std::vector<MountModel> mounts;
+  std::optional<AutoscalerModel> autoscaler;  // It scales the custom resource, so the workload keeps its replica count.
 };
 
 struct ZookeeperServiceModel {

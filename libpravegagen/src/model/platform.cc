@@ -109,6 +109,7 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
   }
   platform.tool = tool_of(spec.tool.value_or(""));
   if (spec.autoscaling) {
+    platform.bookie_scaler = spec.autoscaling->bookie;
     platform.controller_scaler = range_of(spec.autoscaling->controller);
     platform.segment_store_scaler = range_of(spec.autoscaling->segment_store);
   }

@@ -81,6 +81,7 @@ struct Platform {
   Tool tool = Tool::kubectl;
   std::optional<ScalerRange> controller_scaler;
   std::optional<ScalerRange> segment_store_scaler;
+  std::optional<BookieAutoscalerConfig> bookie_scaler;
   std::string issuer;  // of cert-manager; empty: certificates are the user's
   std::string issuer_kind;
   std::string issuer_group;

@@ -34,11 +34,15 @@ void collect_inputs(GroupPass& pass) {
   Value config = pass.space.config;
   config.set("mode", pass.mode);
   std::string specs = compact_json(config);
+  std::string unscaled = specs;
   const auto add = [&](const Value& document) { pass.sources.push_back({resource_title(document), compact_json(document)}); };
   for (const GroupMember& member : pass.group) {
     Value document = input_document(member.resource);
     const Value spec = at(document, "spec");
     specs += concat({metadata_text(document, "uid"), compact_json(spec)});
+    Value fixed = spec;
+    if (document.text_at("kind") == kBookkeeperCluster.kind) fixed.erase("replicas");
+    unscaled += concat({metadata_text(document, "uid"), compact_json(fixed)});
     // Only the operator uses this field. It is part of the digest, because the digests that are stored in clusters include it.
     if (Value* pravega = document.find("spec")->find("pravega")) pravega->erase("rollbacktimeout");
     add(document);
@@ -51,11 +55,13 @@ void collect_inputs(GroupPass& pass) {
                       {"metadata", Value::map({{"name", map.name}, {"namespace", map.namespace_}})},
                       {"data", at(map.tree, "data")}}));
       specs += pass.sources.back().text;
+      unscaled += pass.sources.back().text;
     }
   }
   pass.sources.push_back(
       {"RenderConfig", compact_json(Value::map({{"apiVersion", kRenderConfigVersion}, {"kind", kRenderConfigKind}, {"spec", config}}))});
   pass.input_digest = checksum(specs);
+  pass.unscaled_digest = checksum(unscaled);
 }
 
 std::string diagnostic_text(const GroupPass& pass, const Diagnostic& diagnostic) {

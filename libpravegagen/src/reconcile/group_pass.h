@@ -18,10 +18,11 @@ struct GroupPass {
   Value progress;
   std::vector<ComparedObject> live;
 
-  // collect_inputs() sets the next three members.
+  // collect_inputs() sets the next four members.
   std::string mode = {};
   std::vector<Source> sources = {};
   std::string input_digest = {};
+  std::string unscaled_digest = {};  // The same digest without the number of bookies.
 
   std::optional<std::vector<ComparedObject>> own = {};  // If it is set, only these live objects count for the status.
   Diagnostics diagnostics = {};

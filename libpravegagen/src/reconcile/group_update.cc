@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "commands/autoscaled_bookies.h"
 #include "commands/previous_state.h"
 #include "commands/status.h"
 #include "execution/writes.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/volume_record.h"
 #include "program/metadata.h"
@@ -14,6 +16,7 @@
 #include "reconcile/repair.h"
 #include "reconcile/requests.h"
 #include "reconcile/resource_status.h"
+#include "resources/spec_access.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 
@@ -102,6 +105,24 @@ Value scale_selector(const Value& resource) {
       {kind == "ZookeeperCluster" ? "kind=ZookeeperMember,app=" : "component=bookie,bookkeeper_cluster=", metadata_text(resource, "name")});
 }
 
+// The scale subresource needs spec.replicas, which a GitOps repository must omit. Removing the field keeps the current bookies.
+Value::List missing_count_writes(const GroupPass& pass, std::int64_t least) {
+  Value::List out;
+  for (const GroupMember& member : pass.group) {
+    const Value& resource = member.resource;
+    if (resource.text_at("kind") != "BookkeeperCluster" || integer_at(resource, {"spec", "replicas"}) > 0) continue;
+    const std::int64_t count = std::max(least, integer_at(resource, {"status", "replicas"}));
+    out.push_back(patch_write(resource, Value::map({{"spec", Value::map({{"replicas", count}})}}), true));
+  }
+  return out;
+}
+
+// Whether the cluster has matched this input before, apart from a bookie count that an autoscaler sets.
+bool is_only_autoscaled(const GroupPass& pass) {
+  return std::ranges::all_of(
+      pass.group, [&](const GroupMember& one) { return recorded(one.resource, "unscaledInput") == Value(pass.unscaled_digest); });
+}
+
 // Returns the new status.pravegagen of a member.
 Value record_for(const GroupPass& pass, const GroupMember& member, const std::vector<ComparedObject>& rendered, const NextStep& step,
                  bool is_settled, const Value& handled) {
@@ -112,11 +133,13 @@ Value record_for(const GroupPass& pass, const GroupMember& member, const std::ve
   record.set("mode", pass.mode);
   record.set("uses", std::move(servers));
   record.set("input", is_settled || is_done ? Value(pass.input_digest) : Value());
+  const bool has_autoscaler = pass.mode == "hardened" && !at(pass.space.config, {"autoscaling", "bookie"}).is_null();
+  record.set("unscaledInput", has_autoscaler && (is_done || is_only_autoscaled(pass)) ? Value(pass.unscaled_digest) : Value());
   record.set("handled", handled);
   record.set("selector", scale_selector(member.resource));
   record.set("objects", inventory_of(member.resource, rendered, pass.live, is_done));
   record.set("approval", step.approval);
-  if (is_done || !is_settled) record.find("approval")->erase("scope");
+  if (is_done || !(is_settled || is_only_autoscaled(pass))) record.find("approval")->erase("scope");
   if (is_done) record.set("tolerated", step.tolerated);
   erase_if(record.members(), [](const Member& entry) { return entry.value.empty(); });
   return record;
@@ -136,6 +159,10 @@ NextStep update_group(GroupPass& pass) {
   CompileOptions options;
   const Run run = compiled(pass.sources, options, pass.diagnostics);
   if (pass.diagnostics.has_errors()) return repair_invalid_group(pass);
+  if (autoscales_bookies(run)) {
+    Value::List writes = missing_count_writes(pass, value_or_empty(run.platform.bookie_scaler).min.value_or(1));
+    if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
+  }
   std::vector<ComparedObject> rendered = compared_objects(run.graph);
   Snapshot snapshot;
   pass.space.answers.read_for(rendered, snapshot);
@@ -178,9 +205,10 @@ NextStep update_group(GroupPass& pass) {
   Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
   Value::List restarts = restart_marks(options.restart, rendered, pass.live);
   NextInput input{pass.sources, options, run, rendered, observation_of(pass), pass.progress};
-  if (!is_settled && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
+  input.requires_approval = is_settled || is_only_autoscaled(pass);
+  input.approves_bookie_count = !is_settled;
+  if (!input.requires_approval && run.mode == Mode::hardened) input.checks = stream_check_stages(run);
   input.tolerated = recorded(pass.group.front().resource, "tolerated");
-  input.requires_approval = is_settled;
   input.approval = recorded(pass.group.front().resource, "approval");
   input.approvals = annotation_values(pass.group, "approve");
   if (!options.restart.empty() || !options.replace.empty()) input.request_id = compact_json(requests);

@@ -55,6 +55,17 @@ std::string canonical_text(Value object) {
   return compact_json(object);
 }
 
+bool only_scales_bookies(const Plan& plan) {
+  const auto is_harmless = [](const Stage& stage) {
+    return stage.risk == Risk::none || stage.component == component_text(Component::bookie);
+  };
+  const auto is_count = [](const FieldChange& field) { return field.path == "spec.replicas" || field.path.starts_with("metadata."); };
+  return std::ranges::all_of(plan.stages.stages, is_harmless) && std::ranges::all_of(plan.differences, [&](const ObjectDifference& one) {
+           const bool affects_pods = is_workload(one.object) || one.object.kind == "Service" || one.object.kind == "Certificate";
+           return !affects_pods || std::ranges::all_of(one.fields, is_count);
+         });
+}
+
 class Stepper {
  public:
   Stepper(NextInput input, Diagnostics& diagnostics) : input_(std::move(input)), diagnostics_(diagnostics), progress_(input_.progress) {
@@ -147,7 +158,8 @@ class Stepper {
     if (!has_finished() && plan.stages.blockers.empty()) stages.insert(stages.end(), input_.checks.begin(), input_.checks.end());
     // A requested restart needs no approval, but it does not approve other changes to the pods.
     const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
-    const bool is_requested = has_restart && std::ranges::none_of(plan.differences, restarts_pods);
+    const bool is_requested = (has_restart && std::ranges::none_of(plan.differences, restarts_pods)) ||
+                              (input_.approves_bookie_count && only_scales_bookies(plan));
     NextStep out = users.is_complete() ? first_step(plan, input_.requires_approval && !is_requested) : incomplete_step(std::move(users));
     if (out.state == State::done) out.message = std::move(tolerated.description);
     out.plan = plan_value(plan);

@@ -22,9 +22,10 @@ struct NextInput {
   reconcile::Observation seen;
   Value progress;
 
-  std::vector<Stage> checks = {};  // These stages follow the plan.
-  Value tolerated = {};            // The value of NextStep::tolerated when the cluster last matched its input.
-  bool requires_approval = false;  // A change that restarts pods is blocked unless it is approved.
+  std::vector<Stage> checks = {};      // These stages follow the plan.
+  Value tolerated = {};                // The value of NextStep::tolerated when the cluster last matched its input.
+  bool requires_approval = false;      // A change that restarts pods is blocked unless it is approved.
+  bool approves_bookie_count = false;  // A plan that only scales the bookies needs no approval.
   std::vector<std::string> approvals = {};
   Value approval = {};          // The initial value of NextStep::approval.
   std::string request_id = {};  // If it changes, the options `restart` and `replace` act again.

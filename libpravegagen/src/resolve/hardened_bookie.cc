@@ -6,6 +6,7 @@
 
 #include "catalog/bookie_directories.h"
 #include "catalog/jvm_options.h"
+#include "model/autoscaling.h"
 #include "model/checksum.h"
 #include "model/placement.h"
 #include "model/scripts.h"
@@ -267,6 +268,7 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   if (option(rolling, kRecoveryDelay)) rolling.set(kRecoveryDelay, kRecoveryDelaySeconds);
   workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
 
+  model.autoscaler = hardened::bookie_autoscaler(platform, resource.name);
   model.port = kBookiePort;
   model.http_port = kBookieHttpPort;
   model.publishes_not_ready = true;

@@ -56,6 +56,15 @@ void add_pravega_topology(const BookkeeperResource& resource, TextMap& propertie
   properties.emplace("bookkeeper.networkTopology.script.location", script_path());
 }
 
+std::int32_t bookies_in(std::string_view set, const BookkeeperResource& resource) {
+  const std::int32_t all = value_or_empty(resource.spec.replicas);
+  const TextList& zones = zones_of(resource);
+  if (zones.empty()) return all;
+  const auto zone = std::ranges::find_if(zones, [&](const std::string& one) { return names::bookie_zone(resource.name, one) == set; });
+  const auto count = static_cast<std::int32_t>(zones.size());
+  return (all / count) + (zone - zones.begin() < all % count ? 1 : 0);
+}
+
 std::vector<BookieModel> split_by_zone(const BookkeeperResource& resource, const Platform& platform, BookieModel all) {
   const TextList& zones = zones_of(resource);
   all.topology = topology_config(resource, platform);
@@ -67,7 +76,7 @@ std::vector<BookieModel> split_by_zone(const BookkeeperResource& resource, const
     BookieModel set = all;
     WorkloadModel& workload = set.workload;
     workload.name = names::bookie_zone(resource.name, zone);
-    workload.replicas = all.workload.replicas / count + (i < all.workload.replicas % count ? 1 : 0);
+    workload.replicas = bookies_in(workload.name, resource);
     for (TextMap* labels : {&workload.labels.selector, &workload.labels.pod}) labels->set(kSetLabel, zone);
     workload.pass_through.topology_spread_constraints = Value();
     workload.zone = zone;

@@ -24,4 +24,7 @@ void add_pravega_topology(const BookkeeperResource& resource, TextMap& propertie
 // One model for each zone, made of the one for all: the first carries what they share.
 [[nodiscard]] std::vector<BookieModel> split_by_zone(const BookkeeperResource& resource, const Platform& platform, BookieModel all);
 
+// Returns the replica count of one StatefulSet of the resource. The first zones get the remainder.
+[[nodiscard]] std::int32_t bookies_in(std::string_view set, const BookkeeperResource& resource);
+
 }  // namespace pvg::hardened

@@ -278,7 +278,7 @@ const Table& table_of<BookkeeperClusterSpec>() {
   static constexpr NameHint kHints[] = {
       {"securityContext", "use podTemplate.spec.securityContext; in operator mode, use runAsPrivilegedUser: false to run as user 1000"},
       {"env", "put the variables in a ConfigMap and set envVars to its name"},
-      {"autoscaling", "bookies cannot be autoscaled; use spec.replicas"},
+      {"autoscaling", "set spec.autoscaling.bookie in the RenderConfig"},
   };
   static constexpr Table kTable{"BookkeeperClusterSpec", kFields,
                                 "Desired state of a BookKeeper cluster. Its servers, the bookies, store Pravega's write-ahead log.",

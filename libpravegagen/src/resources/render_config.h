@@ -39,7 +39,15 @@ struct AutoscalerConfig {
   std::optional<std::int32_t> cpu;  // percent of the request
 };
 
+struct BookieAutoscalerConfig {
+  std::optional<std::int32_t> min;
+  std::optional<std::int32_t> max;
+  std::optional<std::string> write_rate;
+  std::optional<bool> scale_down;
+};
+
 struct AutoscalingConfig {
+  std::optional<BookieAutoscalerConfig> bookie;
   std::optional<AutoscalerConfig> controller;
   std::optional<AutoscalerConfig> segment_store;
 };
@@ -136,6 +144,8 @@ template <>
 const Table& table_of<MonitoringConfig>();
 template <>
 const Table& table_of<AutoscalerConfig>();
+template <>
+const Table& table_of<BookieAutoscalerConfig>();
 template <>
 const Table& table_of<AutoscalingConfig>();
 template <>

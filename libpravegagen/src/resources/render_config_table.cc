@@ -87,16 +87,38 @@ const Table& table_of<AutoscalerConfig>() {
 }
 
 template <>
+const Table& table_of<BookieAutoscalerConfig>() {
+  static constexpr Field kFields[] = {
+      field<&BookieAutoscalerConfig::min>(
+          "min",
+          {.doc = "Minimum number of bookies. It must exceed the ensemble size. Assertions and volume sizes are checked for this number.",
+           .min = 1,
+           .required = true}),
+      field<&BookieAutoscalerConfig::max>(
+          "max", {.doc = "Maximum number of bookies. By default, each needs its own node.", .min = 1, .required = true}),
+      field<&BookieAutoscalerConfig::write_rate>("writeRate",
+                                                 {.doc = "Target average of the bytes per second that one bookie receives, such as `50Mi`.",
+                                                  .format = Format::quantity,
+                                                  .required = true}),
+      field<&BookieAutoscalerConfig::scale_down>(
+          "scaleDown", {.doc = "Lets the autoscaler remove bookies, which can pause clients. Requires the image `apache/bookkeeper`.",
+                        .hardened_default = "false"}),
+  };
+  static constexpr Table kTable{"BookieAutoscaler", kFields, "Settings of the HorizontalPodAutoscaler of a BookkeeperCluster."};
+  return kTable;
+}
+
+template <>
 const Table& table_of<AutoscalingConfig>() {
   static constexpr Field kFields[] = {
       field<&AutoscalingConfig::controller>("controller", {.doc = "Generates a HorizontalPodAutoscaler for the Pravega controllers."}),
       field<&AutoscalingConfig::segment_store>(
           "segmentStore", {.doc = "Generates a HorizontalPodAutoscaler for the segment stores. With external access, pravegagen generates "
                                   "the Services and RBAC permissions for the maximum number of replicas (`max`)."}),
+      field<&AutoscalingConfig::bookie>("bookie", {.doc = "Generates a HorizontalPodAutoscaler that scales each BookkeeperCluster by its "
+                                                          "write rate. Requires the pravegagen operator."}),
   };
-  static constexpr Table kTable{
-      "Autoscaling", kFields,
-      "HorizontalPodAutoscalers for the controllers and segment stores. Bookies and ZooKeeper store data and are never autoscaled."};
+  static constexpr Table kTable{"Autoscaling", kFields, "HorizontalPodAutoscalers for the controllers, segment stores and bookies."};
   return kTable;
 }
 
@@ -326,10 +348,9 @@ const Table& table_of<RenderConfigSpec>() {
       field<&RenderConfigSpec::monitoring>(
           "monitoring", {.doc = "Selects the monitoring objects to generate: PodMonitors, Prometheus alerts and a Grafana dashboard.\n"
                                 "Ignored in operator mode."}),
-      field<&RenderConfigSpec::autoscaling>("autoscaling",
-                                            {.doc = "Settings for the HorizontalPodAutoscalers of the controllers and segment stores. "
-                                                    "Bookies and ZooKeeper store data and are never autoscaled.\n"
-                                                    "Ignored in operator mode."}),
+      field<&RenderConfigSpec::autoscaling>(
+          "autoscaling", {.doc = "Settings for the HorizontalPodAutoscalers of the controllers, segment stores and bookies.\n"
+                                 "Ignored in operator mode."}),
       field<&RenderConfigSpec::cert_manager>(
           "certManager",
           {.doc = "Generates a cert-manager Certificate for each Secret named in `tls.secretName`, `tls.static.controllerSecret` or "

@@ -45,11 +45,6 @@ class Reporter {
 constexpr std::string_view kEnsembleOption = "bookkeeper.ensemble.size";
 constexpr std::string_view kImageLedgerPath = "/pravega/pravega-cluster/bookkeeper/ledgers";
 
-std::int64_t ensemble_size(const PravegaResource& resource) {
-  const Named given = named(options_of(resource), kEnsembleOption, "bookkeeper.bkEnsembleSize");
-  return number_in(options_of(resource), given.name, 3);
-}
-
 std::int32_t bookies_of(const BookkeeperResource& resource, Mode mode) {
   return resource.spec.replicas.value_or(mode == Mode::operators ? 3 : 4);
 }
@@ -59,7 +54,7 @@ FieldPath option_path(std::string_view option) { return field_path<&PravegaClust
 // With as many bookies as an ensemble the first one lost cannot be replaced, and writing stops.
 void check_ensemble(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, bool one_node, Reporter& reporter) {
   const std::int32_t bookies = bookies_of(bookkeeper, mode);
-  const std::int64_t ensemble = ensemble_size(pravega);
+  const std::int64_t ensemble = bookie_ensemble_size(pravega);
   const std::string number = std::to_string(bookies);
   const std::string counts =
       "BookkeeperCluster " + quoted(bookkeeper.name) + " has only " + number + (bookies == 1 ? " bookie" : " bookies");
@@ -243,6 +238,11 @@ void check_bookie_java(const BookkeeperResource& bookkeeper, const ZookeeperReso
 }
 
 }  // namespace
+
+std::int64_t bookie_ensemble_size(const PravegaResource& resource) {
+  const Named given = named(options_of(resource), kEnsembleOption, "bookkeeper.bkEnsembleSize");
+  return number_in(options_of(resource), given.name, 3);
+}
 
 void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool one_node) {
   Reporter reporter(mode, diagnostics);

@@ -51,6 +51,7 @@ openssl req -x509 -new -key "$pki/ca.key" -days 30 -subj /CN=test -out "$pki/ca.
 key "$pki/sa.key"
 openssl pkey -in "$pki/sa.key" -pubout -out "$pki/sa.pub"
 issue apiserver /CN=kube-apiserver serverAuth "IP:$master,IP:${services_cidr%.0/*}.1,DNS:kubernetes.default.svc"
+issue aggregator /CN=aggregator clientAuth
 user admin /O=system:masters/CN=admin
 user controllers /CN=system:kube-controller-manager
 user scheduler /CN=system:kube-scheduler
@@ -68,6 +69,8 @@ run apiserver kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address
   --kubelet-preferred-address-types=InternalIP --kubelet-client-certificate="$pki/admin.crt" --kubelet-client-key="$pki/admin.key" \
   --service-account-issuer="https://kubernetes.default.svc.$domain" --service-account-key-file="$pki/sa.pub" \
   --service-account-signing-key-file="$pki/sa.key" --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction \
+  --requestheader-client-ca-file="$pki/ca.crt" --requestheader-allowed-names=aggregator --requestheader-username-headers=X-Remote-User \
+  --requestheader-group-headers=X-Remote-Group --proxy-client-cert-file="$pki/aggregator.crt" --proxy-client-key-file="$pki/aggregator.key" \
   --allow-privileged=true --profiling=false \
   --feature-gates=MutatingAdmissionPolicy=true --runtime-config=admissionregistration.k8s.io/v1beta1=true
 ready "https://$master:6443/readyz"

@@ -53,7 +53,8 @@ class Repairs(Owner):
     def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object]) -> None:
         super().__init__(cluster, pravegagen, {**BASE, **settings})
         self.cluster = cluster
-        cluster.enforce_policies()
+        if POLICIES.items() <= self.settings.items():
+            cluster.enforce_policies()
 
     def create(self, *objects: dict[str, Any]) -> None:
         self.stack.kubectl("create", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
