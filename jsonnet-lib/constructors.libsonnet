@@ -850,7 +850,7 @@
     // Labels for the generated monitoring objects, so that Prometheus selects them.
     withMonitoringLabels(value):: { spec+: { monitoring+: { labels: value } } },
     withMonitoringLabelsMixin(value):: { spec+: { monitoring+: { labels+: value } } },
-    // Settings for the HorizontalPodAutoscalers of the controllers and segment stores.
+    // Settings for the HorizontalPodAutoscalers of the controllers, segment stores and bookies.
     withAutoscaling(value):: { spec+: { autoscaling: value } },
     withAutoscalingMixin(value):: { spec+: { autoscaling+: value } },
     // Generates a HorizontalPodAutoscaler for the Pravega controllers.
@@ -871,6 +871,17 @@
     withAutoscalingSegmentStoreMax(value):: { spec+: { autoscaling+: { segmentStore+: { max: value } } } },
     // Target average CPU utilization of the HorizontalPodAutoscaler, as a percentage of the CPU request.
     withAutoscalingSegmentStoreCpu(value):: { spec+: { autoscaling+: { segmentStore+: { cpu: value } } } },
+    // Generates a HorizontalPodAutoscaler that scales each BookkeeperCluster by its write rate.
+    withAutoscalingBookie(value):: { spec+: { autoscaling+: { bookie: value } } },
+    withAutoscalingBookieMixin(value):: { spec+: { autoscaling+: { bookie+: value } } },
+    // Minimum number of bookies.
+    withAutoscalingBookieMin(value):: { spec+: { autoscaling+: { bookie+: { min: value } } } },
+    // Maximum number of bookies.
+    withAutoscalingBookieMax(value):: { spec+: { autoscaling+: { bookie+: { max: value } } } },
+    // Target average of the bytes per second that one bookie receives, such as `50Mi`.
+    withAutoscalingBookieWriteRate(value):: { spec+: { autoscaling+: { bookie+: { writeRate: value } } } },
+    // If true, the autoscaler also removes bookies, which can pause clients.
+    withAutoscalingBookieScaleDown(value):: { spec+: { autoscaling+: { bookie+: { scaleDown: value } } } },
     // Generates a cert-manager Certificate for each Secret named in `tls.secretName`, `tls.static.controllerSecret` or `tls.static.segmentStoreSecret`, so that cert-manager creates those Secrets.
     withCertManager(value):: { spec+: { certManager: value } },
     withCertManagerMixin(value):: { spec+: { certManager+: value } },

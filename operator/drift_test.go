@@ -124,6 +124,17 @@ func TestObjectsOfUsers(t *testing.T) {
 	})
 }
 
+// Flux applies on the server side, where removing the last key of a map leaves null.
+func TestLastOptionIsRemoved(t *testing.T) {
+	scenario(t, "steady", func(m *managed) {
+		m.install(`{options: {flushInterval: "20000"}}`)
+		m.install("{options: {}}")
+		if value := field(m.get("ConfigMap", bookies), "data.BK_flushInterval"); value != nil {
+			m.Errorf("the option is still %v", value)
+		}
+	})
+}
+
 func TestRecreationIsChecked(t *testing.T) {
 	scenario(t, "", func(m *managed) {
 		m.install("{version: 0.13.0}")

@@ -31,8 +31,11 @@ func TestAutoscaledBookies(t *testing.T) {
 		m.apply("---\n{apiVersion: pravegagen.io/v1alpha1, kind: RenderConfig, metadata: {name: config}, spec: {autoscaling: {bookie: {min: 4, max: 6, writeRate: 1Mi}}}}")
 		autoscaler := pravegagen.Read{APIVersion: "autoscaling/v2", Kind: "HorizontalPodAutoscaler", Namespace: m.namespace, Name: bookies}
 		m.until("the autoscaler", func() error {
-			_, err := m.admin.Read(m.Context(), autoscaler)
-			return err
+			found, err := m.admin.Read(m.Context(), autoscaler)
+			if err != nil {
+				return err
+			}
+			return expect(field(parse(found)[0], "spec.behavior.scaleDown.selectPolicy") == "Disabled", "it can scale down")
 		})
 		// A GitOps repository omits the count.
 		m.patch(bkKind, "bk", "{spec: {replicas: null}}")

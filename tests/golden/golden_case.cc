@@ -88,6 +88,7 @@ Case read_case(const fs::path& folder) {
       of.problems.push_back("stray file '" + name + "'");
     }
   }
+  if (of.command == Case::Command::render) of.options.without_operator = of.old.empty() ? Severity::error : Severity::warning;
   if (of.files.empty()) of.problems.push_back("no input.yaml");
   of.sources = with_settings(of.files, of.settings, of.unsettled);
   return of;

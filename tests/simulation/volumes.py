@@ -255,7 +255,7 @@ class RuleTest(VolumeCase):
         self.install(BOOKKEEPER)
         self.plain_apply(TWO_DIRECTORIES, "ConfigMap")
         self.finish({})
-        self.assertEqual(self.world.writes, ["patch ConfigMap/bk-bookie"])
+        self.assertEqual(self.world.writes, [f"patch ConfigMap/bk-bookie {sign}pravegagen.io/permit-change" for sign in "+-"])
         self.plain_apply(TWO_DIRECTORIES, "ConfigMap")
         self.interrupt(TWO_DIRECTORIES, "delete Pod/")
         self.assertEqual(self.cluster.get("ConfigMap", "bk-bookie")["data"]["BK_allowStorageExpansion"], "true")

@@ -24,6 +24,18 @@ std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, prave
   return pvg::checksum(pravegagen::render(inputs, options).output());
 }
 
+std::string rejection_text(const Value& plan) {
+  std::string out = "the commit is rejected, and no server was changed";
+  for (const Value& blocker : items(at(plan, "blockers"))) {
+    out += pvg::concat({"\n", blocker.text_at("object"), ": ", blocker.text_at("message"), " [", blocker.text_at("code"),
+                        "]. Hint: ", blocker.text_at("hint")});
+    if (blocker.text_at("risk") != risk_text(pvg::Risk::data_loss)) continue;
+    out += pvg::concat({"; if you have migrated the data, or accept losing it, annotate the resource with pravegagen.io/accept: ",
+                        blocker.text_at("code"), "=", blocker.text_at("object")});
+  }
+  return out;
+}
+
 Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options) : session_(session) {
   const std::vector<std::string_view> parts = pvg::split(flag, '@');
   if (parts.size() != 2 || parts[0].empty()) throw UsageError("--hook must be NAME@DIGEST, as 'render --argocd' generates it");

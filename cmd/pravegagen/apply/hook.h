@@ -13,6 +13,9 @@ namespace cli {
 // The hook compares this digest with that of the plugin, because Argo CD would apply any difference without a plan.
 [[nodiscard]] std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options);
 
+// Returns only the blockers of a plan, because Argo CD shows just the end of the log.
+[[nodiscard]] std::string rejection_text(const pvg::Value& plan);
+
 class Hook {
  public:
   // Adds the acknowledgments and the pending requests to the options. Throws Stopped.

@@ -207,6 +207,7 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
     if (!planned.ok()) return print_result(planned, arguments);
     const Value plan = teardown ? parse_json(std::string(planned.output())) : at(step, "plan");
     if (!at(plan, "blockers").empty()) {
+      if (hook) throw Stopped(kDifferences, rejection_text(plan));
       options.format = pravegagen::Format::text;
       return print_result(
           teardown ? teardown(live.list, inputs.list, options) : pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options),

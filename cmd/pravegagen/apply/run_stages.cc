@@ -70,7 +70,7 @@ class TaskRunner {
     failures_ = 0;
     const pvg::Value stored = parse_json(std::move(reply.output));
     known_.record(outcome.writes.front(), stored);
-    if (pvg::is_sync_manager(outcome.writes.front().field_manager)) reverts_.watch(stored);
+    if (pvg::is_sync_manager(outcome.writes.front().field_manager) || reverts_.is_active()) reverts_.watch(stored);
     return true;
   }
 

@@ -3,6 +3,7 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: zk
@@ -20,6 +21,7 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: bookkeeper-cluster
@@ -199,6 +201,7 @@ data:
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: zk
@@ -239,6 +242,7 @@ data:
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: bookkeeper-cluster
@@ -279,6 +283,7 @@ data:
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app.kubernetes.io/component: bookie
@@ -424,6 +429,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: zk
@@ -448,6 +454,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: zk
@@ -485,6 +492,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: bookkeeper-cluster
@@ -570,6 +578,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: zk
@@ -593,6 +602,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
   labels:
     app: bookkeeper-cluster
@@ -677,7 +687,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-7cf7b94e
+  name: zk-size-3-3c159c32
   namespace: streams
 spec:
   backoffLimit: 10
@@ -700,7 +710,13 @@ spec:
         - bash
         - "-c"
         - |
-          timeout 300 bash -c 'if ! getent hosts zk-headless; then
+          timeout 300 bash -c 'size=3
+          configured=$(sed -n '\''s/^CLUSTER_SIZE=//p'\'' <<<"${ENV_SH-}")
+          if ((configured > size && (size < 3 || size * 2 <= configured))); then
+              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+              exit 1
+          fi
+          if ! getent hosts zk-headless; then
               getent hosts kubernetes.default.svc || { echo '\''DNS lookups are failing'\''; exit 1; }
               echo '\''the ensemble is not running yet, so there is no size to update'\''
               exit 0
@@ -714,7 +730,6 @@ spec:
           zk create /zookeeper-operator/zk CLUSTER_SIZE=3
           zk set /zookeeper-operator/zk CLUSTER_SIZE=3
           zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
-          size=3
           for _ in 1 2 3 4 5 6; do
               members=$(zk config | sed -n '\''s/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p'\'')
               surplus=$(awk -v size="$size" '\''$1 > size'\'' <<<"$members")
@@ -728,6 +743,13 @@ spec:
           done
           [ -n "$members" ] && [ -z "$unreachable" ]
           ' || [ $? = 124 ]
+        env:
+        - name: ENV_SH
+          valueFrom:
+            configMapKeyRef:
+              key: env.sh
+              name: zk-configmap
+              optional: true
         image: pravega/zookeeper:0.2.15
         imagePullPolicy: IfNotPresent
         name: size
@@ -759,6 +781,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "2"
   labels:
     app: zk
@@ -920,6 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "3"
   labels:
     app: bookkeeper-cluster
@@ -990,6 +1014,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
@@ -1201,6 +1231,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "4"
   labels:
     app: bookkeeper-cluster
@@ -1271,6 +1302,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
@@ -1482,6 +1519,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "5"
   labels:
     app: bookkeeper-cluster
@@ -1552,6 +1590,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do

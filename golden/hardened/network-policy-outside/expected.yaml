@@ -765,6 +765,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do

@@ -262,7 +262,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-070950e7
+  name: zk-size-3-42562cd2
   namespace: streams
 spec:
   backoffLimit: 10
@@ -285,6 +285,12 @@ spec:
         - bash
         - "-c"
         - |
+          size=3
+          configured=$(sed -n 's/^CLUSTER_SIZE=//p' <<<"${ENV_SH-}")
+          if ((configured > size && (size < 3 || size * 2 <= configured))); then
+              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+              exit 1
+          fi
           if ! getent hosts zk-headless; then
               getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
               echo 'the ensemble is not running yet, so there is no size to update'
@@ -299,7 +305,6 @@ spec:
           zk create /zookeeper-operator/zk CLUSTER_SIZE=3
           zk set /zookeeper-operator/zk CLUSTER_SIZE=3
           zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
-          size=3
           for _ in 1 2 3 4 5 6; do
               members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
               surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
@@ -312,6 +317,13 @@ spec:
               sleep 5
           done
           [ -n "$members" ] && [ -z "$unreachable" ]
+        env:
+        - name: ENV_SH
+          valueFrom:
+            configMapKeyRef:
+              key: env.sh
+              name: zk-configmap
+              optional: true
         image: pravega/zookeeper:0.2.15
         imagePullPolicy: IfNotPresent
         name: size

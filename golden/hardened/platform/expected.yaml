@@ -3,6 +3,7 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -22,6 +23,7 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -207,6 +209,7 @@ data:
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -244,6 +247,7 @@ data:
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -404,6 +408,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -430,6 +435,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -469,6 +475,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -560,6 +567,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -585,6 +593,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "0"
     owner: streams-team
   labels:
@@ -677,7 +686,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
     team: x
-  name: zk-size-3-38ea2fb2
+  name: zk-size-3-eaddf32c
   namespace: streams
 spec:
   backoffLimit: 10
@@ -701,7 +710,13 @@ spec:
         - bash
         - "-c"
         - |
-          timeout 300 bash -c 'if ! getent hosts zk-headless; then
+          timeout 300 bash -c 'size=3
+          configured=$(sed -n '\''s/^CLUSTER_SIZE=//p'\'' <<<"${ENV_SH-}")
+          if ((configured > size && (size < 3 || size * 2 <= configured))); then
+              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+              exit 1
+          fi
+          if ! getent hosts zk-headless; then
               getent hosts kubernetes.default.svc || { echo '\''DNS lookups are failing'\''; exit 1; }
               echo '\''the ensemble is not running yet, so there is no size to update'\''
               exit 0
@@ -715,7 +730,6 @@ spec:
           zk create /zookeeper-operator/zk CLUSTER_SIZE=3
           zk set /zookeeper-operator/zk CLUSTER_SIZE=3
           zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
-          size=3
           for _ in 1 2 3 4 5 6; do
               members=$(zk config | sed -n '\''s/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p'\'')
               surplus=$(awk -v size="$size" '\''$1 > size'\'' <<<"$members")
@@ -729,6 +743,13 @@ spec:
           done
           [ -n "$members" ] && [ -z "$unreachable" ]
           ' || [ $? = 124 ]
+        env:
+        - name: ENV_SH
+          valueFrom:
+            configMapKeyRef:
+              key: env.sh
+              name: zk-configmap
+              optional: true
         image: mirror.example.com/pravega/zookeeper:0.2.15
         imagePullPolicy: IfNotPresent
         name: size
@@ -762,6 +783,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "2"
     owner: streams-team
   labels:
@@ -929,6 +951,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Prune=false
     argocd.argoproj.io/sync-wave: "3"
     owner: streams-team
   labels:
@@ -992,6 +1015,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do

@@ -635,7 +635,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-cb14406e
+  name: zk-size-3-ab06b711
   namespace: streams
 spec:
   backoffLimit: 10
@@ -658,6 +658,12 @@ spec:
         - bash
         - "-c"
         - |
+          size=3
+          configured=$(sed -n 's/^CLUSTER_SIZE=//p' <<<"${ENV_SH-}")
+          if ((configured > size && (size < 3 || size * 2 <= configured))); then
+              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+              exit 1
+          fi
           if ! getent hosts zk-headless; then
               getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
               echo 'the ensemble is not running yet, so there is no size to update'
@@ -672,7 +678,6 @@ spec:
           zk create /zookeeper-operator/zk CLUSTER_SIZE=3
           zk set /zookeeper-operator/zk CLUSTER_SIZE=3
           zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
-          size=3
           for _ in 1 2 3 4 5 6; do
               members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
               surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
@@ -685,6 +690,13 @@ spec:
               sleep 5
           done
           [ -n "$members" ] && [ -z "$unreachable" ]
+        env:
+        - name: ENV_SH
+          valueFrom:
+            configMapKeyRef:
+              key: env.sh
+              name: zk-configmap
+              optional: true
         image: pravega/zookeeper:0.2.15
         imagePullPolicy: IfNotPresent
         name: size
@@ -934,6 +946,12 @@ spec:
           cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
           IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
           IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
           zookeeper() {
               local option options=(-XX:TieredStopAtLevel=1)
               for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do

@@ -184,7 +184,8 @@ Value StructuralMaker::plain(const Field& row) const {
       if (row.facts.unique) schema.set("x-kubernetes-list-type", "set");
       return schema;
     }
-    case FieldType::text_map: return Value::map({{"type", "object"}, {"additionalProperties", text()}});
+    // A server-side apply turns a map into null when it removes the last key.
+    case FieldType::text_map: return Value::map({{"type", "object"}, {"nullable", true}, {"additionalProperties", text()}});
     case FieldType::object: return of_table(row.table());
     case FieldType::object_list: return Value::map({{"type", "array"}, {"items", of_table(row.table())}});
     case FieldType::kubernetes: return of_pass_through(row.facts.kubernetes);

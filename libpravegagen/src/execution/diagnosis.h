@@ -44,6 +44,7 @@ class RevertDetector {
  public:
   // The value is an object or a List, as the API server has stored it.
   void watch(const Value& stored);
+  [[nodiscard]] bool is_active() const { return !written_.empty(); }
   // Returns the title of a reverted object, or an empty string.
   [[nodiscard]] std::string first_reverted(Cluster& cluster) const;
 

@@ -1,6 +1,8 @@
 #include "operations/guard_permits.h"
 
+#include <map>
 #include <string>
+#include <utility>
 
 #include "model/checksum.h"
 #include "operations/guarded_settings.h"
@@ -15,8 +17,9 @@ Value permit_patch(const Value& from, const Value& to) {
   return Value::map({{"metadata", Value::map({{"annotations", Value::map({{kPermitReplicas, to}, {kPermitFromReplicas, from}})}})}});
 }
 
-// `current` has the objects as they are before the actions run.
-void permit_updates(const ObjectIndex& current, const ObjectIndex& rendered, std::vector<Action>& actions) {
+// `current` has the objects as they are before the plan, and `written` has the results of its earlier updates.
+void permit_updates(const ObjectIndex& current, const ObjectIndex& rendered, std::map<const ComparedObject*, Value>& written,
+                    std::vector<Action>& actions) {
   constexpr std::string_view kPermitChange = "pravegagen.io/permit-change";
   for (auto action = actions.begin(); action != actions.end(); ++action) {
     if (!action->is<op::Change>()) continue;
@@ -24,7 +27,8 @@ void permit_updates(const ObjectIndex& current, const ObjectIndex& rendered, std
     const ComparedObject* object = rendered.find(named_object(action->object));
     Value& manifest = action->manifests()->objects.front();
     if (old == nullptr || object == nullptr || !at(manifest, {"metadata", "ownerReferences"}).empty()) continue;
-    if (!needs_permit(object->node->component, old->tree, manifest)) continue;
+    const Value previous = std::exchange(written[object], manifest);
+    if (!needs_permit(object->node->component, previous.is_null() ? old->tree : previous, manifest)) continue;
     Action revoke = steps::annotate("Remove the guard's permit from " + title_of(*object), *object, kPermitChange,
                                     at(manifest, {"metadata", "annotations", kPermitChange}));
     revoke.object = action->object;
@@ -59,9 +63,11 @@ Action permit_deletion(const ComparedObject& set) {
 void permit_changes(const std::vector<ComparedObject>& before, const std::vector<ComparedObject>& after, Stages& stages) {
   const ObjectIndex old(before);
   const ObjectIndex rendered(after);
+  std::map<const ComparedObject*, Value> written;
   for (Stage& stage : stages.stages) {
-    permit_updates(old, rendered, stage.actions);
-    permit_updates(rendered, rendered, stage.rollback);
+    permit_updates(old, rendered, written, stage.actions);
+    std::map<const ComparedObject*, Value> restored;
+    permit_updates(rendered, rendered, restored, stage.rollback);
   }
 }
 

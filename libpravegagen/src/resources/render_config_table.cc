@@ -101,8 +101,8 @@ const Table& table_of<BookieAutoscalerConfig>() {
                                                   .format = Format::quantity,
                                                   .required = true}),
       field<&BookieAutoscalerConfig::scale_down>(
-          "scaleDown", {.doc = "Lets the autoscaler remove bookies, which can pause clients. Requires the image `apache/bookkeeper`.",
-                        .hardened_default = "false"}),
+          "scaleDown",
+          {.doc = "If true, the autoscaler also removes bookies, which can pause clients. Requires the image `apache/bookkeeper`."}),
   };
   static constexpr Table kTable{"BookieAutoscaler", kFields, "Settings of the HorizontalPodAutoscaler of a BookkeeperCluster."};
   return kTable;

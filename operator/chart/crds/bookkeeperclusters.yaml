@@ -419,6 +419,7 @@ spec:
               annotations:
                 additionalProperties:
                   type: string
+                nullable: true
                 type: object
               autoRecovery:
                 default: true
@@ -1072,6 +1073,7 @@ spec:
               labels:
                 additionalProperties:
                   type: string
+                nullable: true
                 type: object
               maxUnavailableBookkeeperReplicas:
                 default: 1
@@ -1092,6 +1094,7 @@ spec:
               options:
                 additionalProperties:
                   type: string
+                nullable: true
                 type: object
               podTemplate:
                 type: object
@@ -1174,6 +1177,7 @@ spec:
               serviceAccountAnnotations:
                 additionalProperties:
                   type: string
+                nullable: true
                 type: object
               serviceAccountName:
                 type: string

@@ -1224,10 +1224,12 @@ spec:
                   controllerPodAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   controllerPodLabels:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   controllerPodTemplate:
                     type: object
@@ -1394,12 +1396,14 @@ spec:
                   controllerServiceAccountAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   controllerServiceAccountName:
                     type: string
                   controllerSvcAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   controllerSvcNameSuffix:
                     default: pravega-controller
@@ -1453,10 +1457,12 @@ spec:
                           env:
                             additionalProperties:
                               type: string
+                            nullable: true
                             type: object
                           options:
                             additionalProperties:
                               type: string
+                            nullable: true
                             type: object
                         type: object
                       ecs:
@@ -1699,6 +1705,7 @@ spec:
                   options:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                     x-kubernetes-validations:
                     - message: bookkeeper.ensemble.size, bookkeeper.write.quorum.size
@@ -4186,10 +4193,12 @@ spec:
                   segmentStorePodAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   segmentStorePodLabels:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   segmentStorePodTemplate:
                     type: object
@@ -4363,6 +4372,7 @@ spec:
                   segmentStoreServiceAccountAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   segmentStoreServiceAccountName:
                     type: string
@@ -4372,6 +4382,7 @@ spec:
                   segmentStoreSvcAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                 type: object
               reservedPortList:
@@ -4849,6 +4860,7 @@ spec:
                   options:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   replicas:
                     default: 3
@@ -4901,6 +4913,7 @@ spec:
                   controllerSvcAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   controllerjvmOptions:
                     items:
@@ -4934,6 +4947,7 @@ spec:
                   options:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   segmentStoreExtServiceType:
                     type: string
@@ -4953,6 +4967,7 @@ spec:
                   segmentStoreSvcAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   tier2:
                     properties:

@@ -40,10 +40,12 @@ spec:
                 pattern: ^\s*([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?\s*$
               commonLabels:
                 type: object
+                nullable: true
                 additionalProperties:
                   type: string
               commonAnnotations:
                 type: object
+                nullable: true
                 additionalProperties:
                   type: string
               ownerReferences:
@@ -77,6 +79,7 @@ spec:
                       type: string
                   digests:
                     type: object
+                    nullable: true
                     additionalProperties:
                       type: string
               podSecurity:
@@ -94,10 +97,12 @@ spec:
                 properties:
                   podLabels:
                     type: object
+                    nullable: true
                     additionalProperties:
                       type: string
                   podAnnotations:
                     type: object
+                    nullable: true
                     additionalProperties:
                       type: string
                   resources:
@@ -304,6 +309,7 @@ spec:
                     type: boolean
                   labels:
                     type: object
+                    nullable: true
                     additionalProperties:
                       type: string
               autoscaling:
@@ -351,6 +357,28 @@ spec:
                     required:
                     - min
                     - max
+                  bookie:
+                    type: object
+                    properties:
+                      min:
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 2147483647
+                      max:
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 2147483647
+                      writeRate:
+                        type: string
+                        pattern: (^\s*[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?\s*$)|^$|\$\{|\{\{
+                      scaleDown:
+                        type: boolean
+                    required:
+                    - min
+                    - max
+                    - writeRate
               certManager:
                 type: object
                 properties:

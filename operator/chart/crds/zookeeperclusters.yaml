@@ -54,6 +54,7 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   external:
                     default: false
@@ -64,6 +65,7 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   type:
                     type: string
@@ -73,6 +75,7 @@ spec:
                   additionalConfig:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   autoPurgePurgeInterval:
                     default: 1
@@ -762,6 +765,7 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                 type: object
               image:
@@ -1390,6 +1394,7 @@ spec:
               labels:
                 additionalProperties:
                   type: string
+                nullable: true
                 type: object
               maxUnavailableReplicas:
                 default: 1
@@ -1460,6 +1465,7 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   dataLogVolumeClaimTemplate:
                     properties:
@@ -1993,6 +1999,7 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   createServiceAccount:
                     type: boolean
@@ -2071,10 +2078,12 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   nodeSelector:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   resources:
                     properties:
@@ -2179,6 +2188,7 @@ spec:
                   serviceAccountAnnotations:
                     additionalProperties:
                       type: string
+                    nullable: true
                     type: object
                   serviceAccountName:
                     type: string

@@ -65,6 +65,21 @@ class StartScripts(unittest.TestCase):
         for env, expected in (({}, "15 300"), ({"BK_gcWaitTime": "600000"}, "601 901"), ({"BK_minorCompactionInterval": "1800"}, "1800 2100")):
             self.assertEqual(self.start(BOOKIES, [], **env).stdout, f"started bookie {expected}\n")
 
+    def test_bookie_ignores_a_new_directory_without_a_volume(self):
+        self.program("entrypoint", 'echo "started with $BK_ledgerDirectories."')
+        self.assertIn("with l0,l1.", self.start(BOOKIES, []).stdout)
+        self.put("l0/current/VERSION")
+        self.assertIn("with l0.", self.start(BOOKIES, []).stdout)
+        self.put("l1/lost+found")
+        self.assertIn("with l0,l1.", self.start(BOOKIES, []).stdout)
+
+    def test_size_job_rejects_a_size_that_the_config_map_lacks(self):
+        self.program("getent", '[ "$2" = kubernetes.default.svc ]')
+        (job,) = (name for name in OBJECTS if name.startswith("Job/"))
+        for configured, code in ((1, 0), (3, 0), (5, 0), (7, 1)):
+            env = {"PATH": f"{self.root}:{os.environ['PATH']}", "ENV_SH": f"CLUSTER_NAME=zk\nCLUSTER_SIZE={configured}\n"}
+            self.assertEqual(subprocess.call(pod(OBJECTS, job)["containers"][0]["command"], env=env, stdout=subprocess.DEVNULL), code)
+
     def test_bookie_needs_its_instance(self):
         self.put("j/current/VERSION", f'4\ninstanceId: "{INSTANCE}"\n'.encode())
         for answer, code in ((f"echo {INSTANCE}", 0), (MISSING, 78), (f"echo {INSTANCE.replace('1', 'a')}", 78)):

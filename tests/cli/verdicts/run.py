@@ -101,7 +101,7 @@ class Judge:
             problems = []
         expected = {(code, verdict in BLOCKING | {"needsPlan"}, message) for code, verdict, _, message in findings}
         reported = {(one["code"], one["severity"] == "error", one["message"].removeprefix("data loss: "))
-                    for one in json.loads(validated.stdout)["diagnostics"] if one["code"].startswith("PVG19")}
+                    for one in json.loads(validated.stdout)["diagnostics"] if one["code"].startswith("PVG19") and one["code"] != "PVG1919"}
         if reported != expected or validated.returncode != (3 if any(is_error for _, is_error, _ in expected) else 0):
             problems += [f"validate --old exits with {validated.returncode}: {reported}", f"plan --old: {findings}"]
         if blockers != sorted((code, message) for code, verdict, _, message in findings if verdict in BLOCKING) or code != bool(blockers):

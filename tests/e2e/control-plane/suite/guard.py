@@ -116,7 +116,10 @@ def with_permits(cluster):
 
 
 def with_settings(cluster, mode):
-    base = edited(load_all((PLANS / "base.yaml").read_text().replace("namespace: plans", f"namespace: {cluster.namespace}")), {(PV, "spec/version"): "0.12.0"})
+    base = edited(load_all((PLANS / "base.yaml").read_text().replace("namespace: plans", f"namespace: {cluster.namespace}")), {
+        (PV, "spec/pravega/segmentStoreResources/limits"): {"cpu": "1", "memory": "4Gi"},
+        (PV, "spec/pravega/segmentStoreJVMOptions"): ["-Xmx1g", "-XX:MaxDirectMemorySize=2g"],
+        (PV, "spec/pravega/options/pravegaservice.cache.size.max"): "1073741824"})
     storage = (PV, "spec/pravega/longtermStorage/filesystem/persistentVolumeClaim/claimName")
     counts = {(PV, f"spec/pravega/options/{server}.containerCount"): "4" for server in ("controller", "pravegaservice")}
 
