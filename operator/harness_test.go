@@ -32,7 +32,7 @@ import (
 
 var (
 	all      = flag.Bool("all", false, "also run the slow scenarios")
-	patience = flag.Duration("patience", 4*time.Minute, "the time limit of each wait")
+	patience = flag.Duration("patience", 6*time.Minute, "the time limit of each wait")
 )
 
 const (

@@ -42,6 +42,8 @@ type managed struct {
 	skew     atomic.Int64                            // added to the operator's clock
 	hook     atomic.Pointer[func(*pravegagen.Write)] // called before each write
 
+	lacksCount atomic.Bool // autoscaled bookies have no spec.replicas, so the operator must set it
+
 	pass    sync.Mutex // held during a call of Reconcile
 	kill    context.CancelFunc
 	lastErr error
@@ -128,7 +130,7 @@ func (o *testOperator) Write(ctx context.Context, write pravegagen.Write) error 
 	if write.Verb == pravegagen.VerbDelete {
 		m.checkClaimDeletion(write.Object)
 	}
-	if strings.HasSuffix(write.Object.Kind, "Cluster") && strings.Contains(string(write.Body), `"spec"`) {
+	if strings.HasSuffix(write.Object.Kind, "Cluster") && strings.Contains(string(write.Body), `"spec"`) && !m.lacksCount.Load() {
 		m.Errorf("the operator wrote to a spec: %s %s", write, write.Body)
 	}
 	if hook := m.hook.Load(); hook != nil {

@@ -38,8 +38,10 @@ func TestAutoscaledBookies(t *testing.T) {
 			return expect(field(parse(found)[0], "spec.behavior.scaleDown.selectPolicy") == "Disabled", "it can scale down")
 		})
 		// A GitOps repository omits the count.
+		m.lacksCount.Store(true)
 		m.patch(bkKind, "bk", "{spec: {replicas: null}}")
 		m.allReady()
+		m.lacksCount.Store(false)
 		request := must(m.admin.request("GET", pravegagen.Reference{APIVersion: apiVersion(bkKind), Kind: bkKind, Namespace: m.namespace, Name: "bk"}))
 		scale := parse(must(send(m.Context(), request.SubResource("scale"))))[0]
 		selector, _ := field(scale, "status.selector").(string)

@@ -96,7 +96,7 @@ tier_test(e2e docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations libr
 set(operator_tests ${python} tests/e2e/control-plane/operator_tests.py)
 tier_test(e2e operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator_tests})
 set(gitops ${python} tests/e2e/gitops/run.py --pravegagen ${tool})
-tier_test(e2e argocd SECONDS 150 NEEDS root ${plane_needs} LOCKS servers-1 COMMAND ${gitops} argocd-hook-short)
+tier_test(e2e argocd SECONDS 150 NEEDS root ${plane_needs} LOCKS ${all_servers} COMMAND ${gitops} argocd-hook-short)
 tier_test(e2e manifest-checks COMMAND ${python} tests/e2e/cluster/test_manifest_checks.py)
 
 tier_test(extended all-kills COMMAND ${python} tests/api/reconcile/run.py $<TARGET_FILE:call_driver> --all)
