@@ -19,18 +19,13 @@ namespace cli {
 using pvg::Value;
 namespace reconcile = pvg::reconcile;
 
-std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options) {
-  options.format = pravegagen::Format::list;
-  return pvg::checksum(pravegagen::render(inputs, options).output());
-}
-
 std::string rejection_text(const Value& plan) {
   std::string out = "the commit is rejected, and no server was changed";
   for (const Value& blocker : items(at(plan, "blockers"))) {
     out += pvg::concat({"\n", blocker.text_at("object"), ": ", blocker.text_at("message"), " [", blocker.text_at("code"),
                         "]. Hint: ", blocker.text_at("hint")});
     if (blocker.text_at("risk") != risk_text(pvg::Risk::data_loss)) continue;
-    out += pvg::concat({"; if you have migrated the data, or accept losing it, annotate the resource with pravegagen.io/accept: ",
+    out += pvg::concat({"; if you have migrated the data, or accept losing it, annotate the custom resource with pravegagen.io/accept: ",
                         blocker.text_at("code"), "=", blocker.text_at("object")});
   }
   return out;
@@ -39,14 +34,15 @@ std::string rejection_text(const Value& plan) {
 Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options) : session_(session) {
   const std::vector<std::string_view> parts = pvg::split(flag, '@');
   if (parts.size() != 2 || parts[0].empty()) throw UsageError("--hook must be NAME@DIGEST, as 'render --argocd' generates it");
-  if (parts[1] != manifests_digest(inputs.list, options)) {
+  // Argo CD would apply any difference from the manifests of the plugin without a plan.
+  if (parts[1] != pvg::checksum(pravegagen::render(inputs.list, options).output())) {
     throw Stopped(
         kInvalidInput,
-        "nothing was changed: the hook renders other manifests than the plugin; set the parameter hookImage to the plugin's image");
+        "nothing was changed: the hook and the plugin render different manifests; set the parameter hookImage to the plugin's image");
   }
   state_ = {"v1", "ConfigMap", options.default_namespace, std::string(parts[0])};
   const Value state = Transport(session).find(state_);
-  if (!state.is_null() && at(state, {"metadata", "labels"}).text_at("app.kubernetes.io/name") != "pravegagen-hook")
+  if (!state.is_null() && at(state, {"metadata", "labels"}).text_at("app.kubernetes.io/name") != kHookName)
     throw Stopped(kDifferences, "nothing was changed: " + state_.title() + " belongs to another application");
   const Value handled = parse_json(std::string(at(state, "data").text_at("handled")));
   options.format = pravegagen::Format::json;
@@ -81,7 +77,7 @@ void Hook::record(bool is_replaced) {
     handled.set(reconcile::resource_title(resource),
                 reconcile::handled_requests(resource, reconcile::written_requests(resource), true, is_replaced));
   }
-  const Value metadata = Value::map({{"name", state_.name}, {"labels", Value::map({{"app.kubernetes.io/name", "pravegagen-hook"}})}});
+  const Value metadata = Value::map({{"name", state_.name}, {"labels", Value::map({{"app.kubernetes.io/name", kHookName}})}});
   const Value data = Value::map({{"handled", compact_json(handled)}});
   session_.run(state_.namespace_, server_side_apply("pravegagen"),
                compact_json(Value::map({{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", metadata}, {"data", data}})));

@@ -10,8 +10,8 @@
 
 namespace cli {
 
-// The hook compares this digest with that of the plugin, because Argo CD would apply any difference without a plan.
-[[nodiscard]] std::string manifests_digest(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options);
+// The value of the label app.kubernetes.io/name on the objects of the hook.
+inline constexpr std::string_view kHookName = "pravegagen-hook";
 
 // Returns only the blockers of a plan, because Argo CD shows just the end of the log.
 [[nodiscard]] std::string rejection_text(const pvg::Value& plan);

@@ -99,9 +99,11 @@ bool is_generated(const Value& manifest, const pravegagen::Result& rendered) {
 
 std::string hook_namespace(const pravegagen::Result& rendered) {
   const std::string_view namespace_ = (*rendered.objects().begin()).namespace_;
+  if (namespace_.empty()) reject_hook("neither metadata.namespace nor the Application's destination sets a namespace");
   for (const pravegagen::Object& object : rendered.objects()) {
-    if (object.namespace_.empty() || object.namespace_ != namespace_)
-      reject_hook(pvg::concat({"it has permissions in only one namespace, and ", object.kind, "/", object.name, " is outside it"}));
+    if (object.namespace_ != namespace_)
+      reject_hook(pvg::concat(
+          {"its Role covers only the namespace ", namespace_, ", and ", object.kind, "/", object.name, " is not in that namespace"}));
   }
   return std::string(namespace_);
 }
@@ -160,8 +162,10 @@ Value hook_pod(const std::string& name, std::string_view image, const std::vecto
 std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pravegagen::Result& application) {
   const pravegagen::Options options = compile_options(arguments);
   const pravegagen::Result rendered = pravegagen::render(inputs.list, options);
-  if (!rendered.ok()) print_diagnostics(rendered, arguments);
-  if (!rendered.ok()) reject_hook("it has errors");
+  if (!rendered.ok()) {
+    print_diagnostics(rendered, arguments);
+    reject_hook("the input has errors");
+  }
   const std::string namespace_ = hook_namespace(rendered);
   std::string input;
   Value config;
@@ -177,7 +181,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
 
   const std::string name = pvg::concat({arguments.value("application"), "-pravegagen"});
   std::vector<std::string> words = {"apply", "--yes", "--namespace=" + namespace_,
-                                    pvg::concat({"--hook=", name, "@", manifests_digest(inputs.list, options)})};
+                                    pvg::concat({"--hook=", name, "@", pvg::checksum(rendered.output())})};
   for (const std::string_view flag : {"mode", "unknown-fields"}) {
     if (arguments.has(flag)) words.push_back(pvg::concat({"--", flag, "=", arguments.value(flag)}));
   }
@@ -194,7 +198,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
     object.find("metadata")->set("name", name);
     object.find("metadata")->set("namespace", namespace_);
     for (const pvg::Member& label : members(at(config, "commonLabels"))) set_metadata_entry(object, "labels", label.key, label.value);
-    set_metadata_entry(object, "labels", "app.kubernetes.io/name", "pravegagen-hook");
+    set_metadata_entry(object, "labels", "app.kubernetes.io/name", kHookName);
     set_metadata_entry(object, "annotations", kWaveAnnotation, std::to_string(wave));
     out.push_back(written_anew(object));
   };

@@ -89,7 +89,7 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
 
 // Whether the installer would remove spec.replicas by applying a manifest without it.
 bool installer_owns_count(const Value& live) {
-  if (!at(live, {"metadata", "ownerReferences"}).empty()) return false;
+  if (has_owner_reference(live)) return false;
   bool is_applied = annotation_text(live, kLastAppliedAnnotation).find("\"replicas\":") != std::string_view::npos;
   for (const Value& entry : items(at(live, {"metadata", "managedFields"}))) {
     if (at(entry, {"fieldsV1", "f:spec", "f:replicas"}).is_null()) continue;

@@ -5,6 +5,7 @@
 #include "catalog/secrets.h"
 #include "execution/conditions.h"
 #include "execution/writes.h"
+#include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "text/trim.h"
@@ -30,7 +31,7 @@ std::string content_key(const Value& object) { return concat({metadata_text(obje
 // Restarts and other programs annotate the pod template, so only the checksum among its annotations counts.
 Value revertible_content(const Value& object) {
   const Value& pod = at(object, {"spec", "template"});
-  return Value::list({at(object, "data"), at(pod, "spec"), annotation_text(pod, "pravegagen.io/checksum")});
+  return Value::list({at(object, "data"), at(pod, "spec"), annotation_text(pod, kChecksumAnnotation)});
 }
 
 }  // namespace

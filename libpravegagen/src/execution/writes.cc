@@ -5,6 +5,7 @@
 
 #include "compare/foreign_fields.h"
 #include "model/checksum.h"
+#include "operations/steps.h"
 #include "program/metadata.h"
 #include "value/json_writer.h"
 
@@ -42,9 +43,7 @@ Value with_preconditions(const Value& live, Value body, bool is_exclusive) {
 Value with_kept_fields(Value live, Value manifest) {
   move_foreign_fields(live, manifest);
   if (const Value& size = at(live, {"metadata", "annotations", kResizingAnnotation}); !size.is_null()) {
-    Value annotations = members(at(manifest, {"metadata", "annotations"}));
-    annotations.set(kResizingAnnotation, size);
-    manifest.find("metadata")->set("annotations", std::move(annotations));
+    set_metadata_entry(manifest, "annotations", kResizingAnnotation, size);
   }
   // An admission webhook commonly sets this immutable field when a Service is created.
   const Value& balancer_class = at(live, {"spec", "loadBalancerClass"});

@@ -6,6 +6,7 @@
 
 #include "model/checksum.h"
 #include "operations/guarded_settings.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "value/json_writer.h"
 
@@ -26,7 +27,7 @@ void permit_updates(const ObjectIndex& current, const ObjectIndex& rendered, std
     const ComparedObject* old = current.find(named_object(action->object));
     const ComparedObject* object = rendered.find(named_object(action->object));
     Value& manifest = action->manifests()->objects.front();
-    if (old == nullptr || object == nullptr || !at(manifest, {"metadata", "ownerReferences"}).empty()) continue;
+    if (old == nullptr || object == nullptr || has_owner_reference(manifest)) continue;
     const Value previous = std::exchange(written[object], manifest);
     if (!needs_permit(object->node->component, previous.is_null() ? old->tree : previous, manifest)) continue;
     Action revoke = steps::annotate("Remove the guard's permit from " + title_of(*object), *object, kPermitChange,

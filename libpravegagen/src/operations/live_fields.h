@@ -19,6 +19,7 @@ namespace pvg {
 [[nodiscard]] inline std::string_view annotation_text(const Value& object, std::string_view key) {
   return at(object, {"metadata", "annotations"}).text_at(key);
 }
+[[nodiscard]] inline bool has_owner_reference(const Value& object) { return !at(object, {"metadata", "ownerReferences"}).empty(); }
 [[nodiscard]] inline bool is_being_deleted(const Value& object) { return !metadata_text(object, "deletionTimestamp").empty(); }
 [[nodiscard]] inline bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }
 [[nodiscard]] inline bool has_latest_revision(const Value& pod, const Value& set) {

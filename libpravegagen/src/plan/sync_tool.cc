@@ -18,9 +18,6 @@ constexpr std::string_view kArgocdManager = "argocd-controller";
 constexpr std::string_view kFluxManager = "kustomize-controller";
 constexpr std::string_view kTrackingId = "argocd.argoproj.io/tracking-id";
 
-// An operator manages such an object.
-bool has_owner(const Value& object) { return !at(object, {"metadata", "ownerReferences"}).empty(); }
-
 Tool syncing_tool(const Value& live) {
   if (!annotation_text(live, kTrackingId).empty()) return Tool::argocd;
   return at(live, {"metadata", "labels", "kustomize.toolkit.fluxcd.io/name"}).is_null() ? Tool::kubectl : Tool::flux;
@@ -56,7 +53,9 @@ SyncTool keep_tracking(const std::vector<ComparedObject>& live, std::vector<Comp
     if (same == nullptr) continue;
     const auto position = static_cast<std::size_t>(same - rendered.data());
     exists[position] = true;
-    if (object.kind == "Job" || has_owner(object.tree) || has_owner(same->tree) || syncing_tool(object.tree) == Tool::kubectl) continue;
+    if (object.kind == "Job" || has_owner_reference(object.tree) || has_owner_reference(same->tree) ||
+        syncing_tool(object.tree) == Tool::kubectl)
+      continue;
     for (const std::string_view prefix : {"argocd.argoproj.io/", "link.argocd.argoproj.io/", "kustomize.toolkit.fluxcd.io/"}) {
       for (const std::string_view field : {"annotations", "labels"})
         copy_missing_entries(object.tree, field, prefix, rendered[position].tree);
@@ -85,7 +84,7 @@ void write_as(const SyncTool& owner, Stages& stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
       for (Action& action : *actions) {
         op::Manifests* manifests = action.manifests();
-        if (manifests == nullptr || std::ranges::any_of(manifests->objects, has_owner)) continue;
+        if (manifests == nullptr || std::ranges::any_of(manifests->objects, has_owner_reference)) continue;
         manifests->field_manager = owner.tool == Tool::argocd ? kArgocdManager : kFluxManager;
         for (Value& manifest : manifests->objects) {
           if (owner.applies_client_side && manifest.text_at("kind") != "Job")

@@ -52,7 +52,8 @@ std::int32_t bookies_of(const BookkeeperResource& resource, Mode mode) {
 FieldPath option_path(std::string_view option) { return field_path<&PravegaClusterSpec::pravega, &PravegaSpec::options>() / option; }
 
 // With as many bookies as an ensemble the first one lost cannot be replaced, and writing stops.
-void check_ensemble(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, bool one_node, Reporter& reporter) {
+void check_ensemble(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, bool skips_spare_bookie,
+                    Reporter& reporter) {
   const std::int32_t bookies = bookies_of(bookkeeper, mode);
   const std::int64_t ensemble = bookie_ensemble_size(pravega);
   const std::string number = std::to_string(bookies);
@@ -65,7 +66,7 @@ void check_ensemble(const PravegaResource& pravega, const BookkeeperResource& bo
                   "the ensemble size is " + std::to_string(ensemble) + ", but " + counts + ", so the segment stores cannot write",
                   "increase the BookkeeperCluster's spec.replicas to " + more + ", or set " + called(kEnsembleOption) + ", " +
                       called("bookkeeper.write.quorum.size") + " and " + called("bookkeeper.ack.quorum.size") + " to \"" + number + "\"");
-  } else if (bookies == ensemble && !one_node) {
+  } else if (bookies == ensemble && !skips_spare_bookie) {
     reporter.warning(Code::too_few_bookies, *bookkeeper.document, field_path<&BookkeeperClusterSpec::replicas>(),
                      counts + ", the same as the ensemble size, so writes stop whenever one bookie is down", set_hint("replicas", more));
   }
@@ -244,7 +245,7 @@ std::int64_t bookie_ensemble_size(const PravegaResource& resource) {
   return number_in(options_of(resource), given.name, 3);
 }
 
-void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool one_node) {
+void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool skips_spare_bookie) {
   Reporter reporter(mode, diagnostics);
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {
     const BookkeeperResource* bookkeeper = links.pravega[i].bookkeeper;
@@ -254,7 +255,7 @@ void check_links(const Program& program, const Links& links, Mode mode, Diagnost
     }
     if (bookkeeper == nullptr) continue;
     const auto index = static_cast<std::size_t>(bookkeeper - program.bookkeeper.data());
-    check_ensemble(program.pravega[i], *bookkeeper, mode, one_node, reporter);
+    check_ensemble(program.pravega[i], *bookkeeper, mode, skips_spare_bookie, reporter);
     check_pair(program.pravega[i], links.pravega[i], *bookkeeper, links.bookkeeper[index], mode, reporter);
   }
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {

@@ -8,8 +8,8 @@
 
 namespace pvg {
 
-// With a single node nothing is said of copies.
-void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool one_node = false);
+// `skips_spare_bookie` omits the warning that no bookie is spare. A single node needs none, and autoscaled bookies have their own rule.
+void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool skips_spare_bookie = false);
 
 [[nodiscard]] std::int64_t bookie_ensemble_size(const PravegaResource& resource);
 

@@ -1,12 +1,11 @@
 #include "value/object_splitter.h"
 
 #include "text/trim.h"
+#include "text/utf8.h"
 
 namespace pvg {
 
 namespace {
-
-constexpr std::string_view kMark = "\xEF\xBB\xBF";  // byte order mark
 
 bool is_json_whitespace(char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; }
 
@@ -14,7 +13,7 @@ bool is_json_whitespace(char c) { return c == ' ' || c == '\n' || c == '\r' || c
 
 void ObjectSplitter::feed(std::string_view piece, std::vector<TextPart>& parts) {
   for (const char c : piece) {
-    if (text_.empty() || text_ == kMark) {
+    if (text_.empty() || text_ == kByteOrderMark) {
       if (is_json_whitespace(c)) {
         indent_ += c;
         if (c == '\n') {
@@ -37,7 +36,7 @@ void ObjectSplitter::feed(std::string_view piece, std::vector<TextPart>& parts) 
 }
 
 void ObjectSplitter::finish(std::vector<TextPart>& parts) {
-  if (!text_.empty() && text_ != kMark) emit(parts);
+  if (!text_.empty() && text_ != kByteOrderMark) emit(parts);
   text_.clear();
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "text/diagnostic.h"
+#include "text/utf8.h"
 #include "value/reader.h"
 #include "value/sink.h"
 #include "value/source_split.h"
@@ -25,6 +26,8 @@ std::optional<Value> read_one(const std::string& text) {
 }
 
 std::string verified(std::string text, const Value& root) {
+  // The text can follow other documents, where a parser treats the mark as part of the first key.
+  if (text.starts_with(kByteOrderMark)) text.erase(0, kByteOrderMark.size());
   if (!text.empty() && text.back() != '\n') text += '\n';
   const std::optional<Value> read = read_one(text);
   return read && *read == root ? text : written_anew(root);

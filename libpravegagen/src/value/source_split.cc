@@ -90,8 +90,7 @@ bool is_without_content(std::string_view document) {
 }
 
 std::size_t find_inner_byte_order_mark(std::string_view document) {
-  constexpr std::string_view kMark = "\xEF\xBB\xBF";
-  for (std::size_t at = document.find(kMark, 1); at != std::string_view::npos; at = document.find(kMark, at + 1)) {
+  for (std::size_t at = document.find(kByteOrderMark, 1); at != std::string_view::npos; at = document.find(kByteOrderMark, at + 1)) {
     const std::string_view before = document.substr(0, at);
     for (const std::string_view line_break : {"\n", "\r", "\xC2\x85", "\xE2\x80\xA8", "\xE2\x80\xA9"}) {
       if (before.ends_with(line_break)) return at;

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "text/utf8.h"
 #include "value/mark_offsets.h"
 #include "value/yaml_problem.h"
 
@@ -19,7 +20,6 @@ namespace pvg {
 
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::string_view kMergeTag = "tag:yaml.org,2002:merge";
 
 std::string_view view(const yaml_char_t* text) {
