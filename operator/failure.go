@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"pravegagen.io/operator/internal/pravegagen"
 )
 
@@ -27,39 +25,21 @@ func passError(namespace string, outcomes []pravegagen.Outcome, err error) error
 	return err
 }
 
-type storedResource struct {
-	Metadata metav1.ObjectMeta
-	Status   struct {
-		ObservedGeneration int64
-		Conditions         []map[string]string
-	}
-}
-
 // reportFailure marks the custom resources of a namespace as stalled. The library cannot do that, because it is the part that has failed.
-func (o *operator) reportFailure(ctx context.Context, namespace string, cause error) (err error) {
+func (o *operator) reportFailure(ctx context.Context, namespace string, cause error) error {
 	line, _, _ := strings.Cut(cause.Error(), "\n")
 	message := "The operator cannot reconcile this namespace, and keeps trying: " + line
-	for _, kind := range resourceKinds {
-		version := kind.GroupVersion().String()
-		var list struct{ Items []storedResource }
-		text, readErr := o.client.Read(ctx, pravegagen.Read{APIVersion: version, Kind: kind.Kind, Namespace: namespace})
-		if readErr == nil {
-			readErr = json.Unmarshal(text, &list)
-		}
-		err = errors.Join(err, readErr)
-		for _, resource := range list.Items {
-			about := pravegagen.Reference{APIVersion: version, Kind: kind.Kind, Namespace: namespace, Name: resource.Metadata.Name, UID: string(resource.Metadata.UID)}
-			err = errors.Join(err, o.markStalled(ctx, about, resource, message))
-		}
+	resources, err := o.storedResources(ctx, namespace)
+	for _, resource := range resources {
+		err = errors.Join(err, o.markStalled(ctx, resource, message))
 	}
-	return err
+	return errors.Join(err, o.reportToFlux(ctx, namespace))
 }
 
-func (o *operator) markStalled(ctx context.Context, about pravegagen.Reference, resource storedResource, message string) error {
-	conditions := resource.Status.Conditions
+func (o *operator) markStalled(ctx context.Context, resource storedResource, message string) error {
+	about, conditions := resource.reference(), resource.Status.Conditions
 	// The text of an error can differ in each pass, and each write starts another pass.
-	isReported := func(c map[string]string) bool { return c["type"] == "Stalled" && c["reason"] == failureReason }
-	if resource.Status.ObservedGeneration == resource.Metadata.Generation && slices.ContainsFunc(conditions, isReported) {
+	if resource.Status.ObservedGeneration == resource.Metadata.Generation && resource.condition("Stalled")["reason"] == failureReason {
 		return nil
 	}
 	recorded := o.record(ctx, pravegagen.Event{Object: about, Type: "Warning", Reason: failureReason, Message: message})

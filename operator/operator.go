@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -119,6 +120,11 @@ func (o *operator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 			if err := o.record(ctx, event); err != nil {
 				log.Info("An Event was not recorded", "reason", event.Reason, "error", err.Error())
 			}
+		}
+	}
+	if slices.ContainsFunc(outcomes, func(outcome pravegagen.Outcome) bool { return outcome.Stalled }) {
+		if err := o.reportToFlux(ctx, namespace); err != nil {
+			log.Info("An Event for Flux was not recorded", "error", err.Error())
 		}
 	}
 	if retry == 0 {

@@ -311,6 +311,16 @@ func TestInvalidBesideValid(t *testing.T) {
 			m.awaitEvent("PVG")
 		}
 		m.awaitNone("StatefulSet/invalid")
+
+		for _, resource := range []string{"valid", "invalid"} {
+			m.patch(zkKind, resource, fmt.Sprintf("{metadata: {labels: {%[1]s/name: %[2]s, %[1]s/namespace: %[3]s}}}", fluxGroup, resource, m.namespace))
+		}
+		m.awaitEvent("Namespace " + m.namespace + ": ")
+		for _, event := range m.read("Event", "") {
+			if field(event, "involvedObject.kind") == "Kustomization" && field(event, "involvedObject.name") != "invalid" {
+				m.Errorf("the Kustomization of a healthy resource has an Event: %v", event)
+			}
+		}
 	})
 }
 

@@ -160,4 +160,6 @@ class Kustomization(Repository):
         ready = [one for one in status.get("conditions", []) if one["type"] == "Ready"]
         if status.get("lastAttemptedRevision") != self.revision:
             return "the commit is not attempted"
+        if "stalled resources" in str(ready):
+            return f"{ready}\n" + subprocess.check_output([tool("flux"), "events", f"--for=Kustomization/{self.name}"], text=True)
         return "" if status.get("lastAppliedRevision") == self.revision and ready[0]["status"] == "True" else str(ready)

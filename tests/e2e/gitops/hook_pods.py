@@ -6,7 +6,7 @@ import json
 import os
 import pathlib
 import subprocess
-import time
+import threading
 from typing import Any
 
 import yaml
@@ -38,9 +38,8 @@ def run_pod(plane: Any, api: Any, pravegagen: pathlib.Path, pod: Any) -> None:
     api.request("PATCH", f"{api.path_of(pod)}/status", {"metadata": {"uid": uid}, "status": status}, "application/merge-patch+json")
 
 
-def serve(plane: Any, pravegagen: pathlib.Path, namespace: str) -> None:
+def serve(plane: Any, pravegagen: pathlib.Path, namespace: str, finished: threading.Event) -> None:
     api = plane.api()
-    while True:
+    while not finished.wait(1):
         for pod in api.items("v1", "Pod", namespace, labelSelector="app.kubernetes.io/name=pravegagen-hook", fieldSelector="status.phase=Running"):
             run_pod(plane, api, pravegagen, {**pod, "apiVersion": "v1", "kind": "Pod"})
-        time.sleep(1)

@@ -54,14 +54,17 @@ def passes(plane: Any, pravegagen: pathlib.Path, name: str) -> bool:
     controller, route, scenario, *is_server_side = name.split("-")
     kubectl("create", "namespace", name)
     kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted")
+    finished = threading.Event()
     if route == "hook":
-        threading.Thread(target=hook_pods.serve, args=(plane, pravegagen, name), daemon=True).start()
+        threading.Thread(target=hook_pods.serve, args=(plane, pravegagen, name, finished), daemon=True).start()
     repository = (Application if controller == "argocd" else Kustomization)(kubectl, plane.folder / name, route)
     try:
         getattr(scenarios, scenario)(scenarios.Deployment(plane.api(), pravegagen, repository, ("ServerSideApply=true",) if is_server_side else ()))
     except Exception:  # noqa: BLE001 - a failure must not stop the other cases.
         print(f"FAIL  {name}: {traceback.format_exc()}", flush=True)
         return False
+    finally:
+        finished.set()
     return True
 
 

@@ -99,7 +99,7 @@ class Deployment:
 def rejected_commits(cluster: Deployment) -> None:
     cluster.rejects("a downgrade", {(PV, "spec/version"): "0.11.0"}, "downgrad")
     cluster.rejects("another container count", CONTAINERS, r"container\.count cannot")
-    cluster.rejects("another storage location", STORAGE, "long-term storage|status: 'Failed'")  # Flux omits the message of a stalled resource.
+    cluster.rejects("another storage location", STORAGE, "long-term storage")
     cluster.rejects("ZooKeeper 3 to 1", {(ZK, "spec/replicas"): 1}, "quorum|tolerate the failure")
 
 
