@@ -1,6 +1,7 @@
 """Kubernetes' autoscaler follows the load, with the real metrics-server and prometheus-adapter."""
 from __future__ import annotations
 
+import itertools
 import json
 import pathlib
 import time
@@ -12,11 +13,16 @@ from health import options
 from load import Client, containers, summary
 from manual_client import block
 from moves import BK, CONFIG, PV, Owner
-from prometheus import ADDRESS, Daemon, Prometheus
+from prometheus import ADDRESS, INTERVAL, Daemon, Prometheus
 from repairs import BOOKIE, Repairs, Sample, duration, require
 from with_operator import apply_file, install_operator, wait_ready
 
 STORES = "pravega-pravega-segment-store"
+BOOKIE_TARGET = 1280 << 10  # bytes per second
+BOOKIE_WINDOW = 35  # seconds before a scale-up; as in production, this exceeds the range of the adapter's rule
+AUTOSCALER_PERIOD = 15  # seconds
+# Pravega deletes ledgers only up to a checkpoint, so these options leave enough data for a long drain.
+NO_CHECKPOINTS = {"durablelog.checkpoint.commit.count.min": 10**6, "durablelog.checkpoint.commit.threshold.count": 10**6}
 
 
 def serve_metrics(stack: Stack, program: str, group: str, *flags: str) -> None:
@@ -98,14 +104,25 @@ def start_adapter(owner: Owner) -> Prometheus:
     return prometheus
 
 
+def require_heavy_drain(prometheus: Prometheus, began: float) -> None:
+    """Fails unless re-replication would have caused a scale-up under a rule that does not subtract reads."""
+    total, net = ([float(value) for _, value in prometheus.history(f"sum({rate})", began)[0]["values"]]
+                  for rate in ("rate(bookie_WRITE_BYTES[30s])", "rate(bookie_WRITE_BYTES[30s]) - rate(bookie_READ_BYTES[30s])"))
+    for title, rates in (("with", total), ("without", net)):
+        print(f"      MiB/s during the drain, {title} re-replication:", *(f"{rate / 2**20:.1f}" for rate in rates), flush=True)
+    threshold = 4 * BOOKIE_TARGET * 1.1  # The autoscaler averages over four pods, and has a tolerance of 10%.
+    seconds = INTERVAL * max(sum(run) for _, run in itertools.groupby(rate > threshold for rate in total))
+    require(seconds >= BOOKIE_WINDOW + AUTOSCALER_PERIOD, f"re-replication exceeded the threshold for only {seconds} s")
+
+
 def bookies(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     install_operator(cluster, pravegagen)
     owner = Repairs(cluster, pravegagen, {f"{CONFIG}.networkPolicy.enabled": False, f"{BK}.metrics.provider": "prometheus",
-                                          **options({"bookkeeper.ledger.size.max": 16 << 20})})
+                                          **options({"bookkeeper.ledger.size.max": 16 << 20, **NO_CHECKPOINTS})})
     stack, newest = owner.stack, f"{BOOKIE}-3"
-    shorten_windows(stack, 15, 45)
+    shorten_windows(stack, BOOKIE_WINDOW, 45)
     prometheus = start_adapter(owner)
-    owner.settings |= {f"{BK}.replicas": None, f"{CONFIG}.autoscaling.bookie": {"min": 3, "max": 4, "writeRate": "1280Ki", "scaleDown": True}}
+    owner.settings |= {f"{BK}.replicas": None, f"{CONFIG}.autoscaling.bookie": {"min": 3, "max": 4, "writeRate": str(BOOKIE_TARGET), "scaleDown": True}}
     with timed("installed"):
         apply_file(stack, owner.typist.types(f"{owner.command('convert')} 2>/dev/null\n"))
         wait_ready(stack)
@@ -127,22 +144,20 @@ def bookies(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     expect(stack, "the drain begins", lambda: owner.samples()[-1].read_only)
     # Small ledgers are copied faster than the autoscaler reacts.
     stack.kubectl("patch", f"job/{newest}-drain", "-p", '{"spec": {"suspend": true}}')
-    burst = writer(stack, 3, 1 << 16)
+    burst = writer(stack, 6, 1 << 16)
     expect(stack, "the load returns, and all bookies are writable", lambda: has_writable(4))
     wait_ready(stack)
     require(owner.claims(newest) == claims, "the bookie has lost its volumes")
-    time.sleep(60)  # The bookie receives more ledgers for the next drain.
+    time.sleep(180)  # The bookie receives more ledgers for the next drain.
     stop(burst)
     expect(stack, "the next drain begins", lambda: generation() == first + 4)
     began = time.time()
     expect(stack, "the bookie is removed", lambda: has_writable(3) and not owner.claims(newest))
     wait_ready(stack)
     stop(steady)
-    peaks = [max(float(value) for _, value in prometheus.history(f"sum({rate})", began)[0]["values"]) / 2**20
-             for rate in ("rate(bookie_WRITE_BYTES[30s])", "rate(bookie_WRITE_BYTES[30s]) - rate(bookie_READ_BYTES[30s])")]
-    print(f"      during the drain, the bookies received up to {peaks[0]:.1f} MiB/s, or {peaks[1]:.1f} MiB/s without re-replication", flush=True)
     require(generation() == first + 4 and containers_of(stack) == running, "other scaling or a restart happened")
     require(duration(owner.samples(), Sample.lacks_replicas) == 0, "a ledger has lost a replica")
+    require_heavy_drain(prometheus, began)
 
 
 CASES = {"autoscale-stores": (stores, 1), "autoscale-bookies": (bookies, 1)}
