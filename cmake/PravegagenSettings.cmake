@@ -40,6 +40,8 @@ if(PRAVEGAGEN_SANITIZE)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-error=array-bounds -Wno-error=free-nonheap-object -Wno-error=null-dereference
       -Wno-error=stringop-overflow -Wno-error=stringop-overread)
+    # The same checks compile faster as calls than as inline code.
+    add_compile_options(--param=asan-instrumentation-with-call-threshold=0)
   endif()
   add_link_options(-fsanitize=${PRAVEGAGEN_SANITIZE})
   # The sanitizers' tables are megabytes of addresses, which a program without a fixed place fills in at each start.

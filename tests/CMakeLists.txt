@@ -26,6 +26,10 @@ function(pravegagen_internal_program name)
   add_executable(${name} ${ARGN})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/libpravegagen/src)
   target_link_libraries(${name} PRIVATE pravegagen_settings pravegagen::pravegagen_static)
+  # The linker keeps the first instance of each template. The library comes first, so that it does not call the tests' unoptimized instances.
+  if(LINUX)
+    target_link_options(${name} PRIVATE $<$<CONFIG:Release>:LINKER:--whole-archive,$<TARGET_FILE:pravegagen_static>,--no-whole-archive>)
+  endif()
 endfunction()
 
 # A GoogleTest program.
@@ -97,6 +101,12 @@ pravegagen_internal_program(writer_roundtrip_driver differential/writer/driver.c
 
 pravegagen_internal_program(random_resources property/random/main.cc property/generate.cc)
 target_link_libraries(random_resources PRIVATE rapidcheck)
+
+# Only the tests of tiers.cmake run these programs, and they use the release build.
+if(PRAVEGAGEN_SANITIZE)
+  set_target_properties(reader_parity quantity_parity_driver pass_through_parity_driver writer_roundtrip_driver random_resources
+    PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()
 
 find_package(yaml-cpp REQUIRED)
 pravegagen_gtest(test_readback unit differential/writer/readback_test.cc differential/writer/corpus.cc)
