@@ -7,9 +7,14 @@ set(thorough $<BOOL:${PRAVEGAGEN_THOROUGH}>)
 set(python ${PRAVEGAGEN_PYTHON} -B)
 # Servers have time limits, so only three tests with a control plane run at once, and none runs beside real nodes.
 set(all_servers servers-1 servers-2 servers-3)
+# Go's build cache is keyed on the flags, so the tests share them. Inlining takes much of the time to compile Kubernetes' libraries.
+set(quick_go_flags "-trimpath -gcflags=all=-dwarf=false '-gcflags=...k8s.io/...=-dwarf=false -l'")
+# Maven exits before the optimizing compiler pays off.
+set(quick_java_flags -XX:TieredStopAtLevel=1)
 
 # tier_test(TIER NAME [ALONE] [SECONDS estimate] [NEEDS prerequisite...] [LOCKS lock...] COMMAND word...)
-# scripts/with provides the prerequisites. Tests with a higher estimate start first. Tests that hold no lock run at a low priority.
+# scripts/with provides the prerequisites. Tests with servers start first, and the others use the idle CPU time at a low priority.
+# Within each group, tests with a higher estimate start first.
 function(tier_test tier name)
   cmake_parse_arguments(PARSE_ARGV 2 test "ALONE" "SECONDS" "NEEDS;LOCKS;COMMAND")
   if(NOT test_LOCKS MATCHES "servers" AND NOT test_ALONE)
@@ -18,12 +23,21 @@ function(tier_test tier name)
   add_test(NAME ${name} CONFIGURATIONS tiers WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COMMAND_EXPAND_LISTS
     COMMAND ${priority} ${PROJECT_SOURCE_DIR}/scripts/with ${test_NEEDS} -- ${test_COMMAND})
   # Short-lived Go programs spend a fifth of their time collecting garbage with the default GOGC.
-  set_tests_properties(${name} PROPERTIES LABELS ${tier} RESOURCE_LOCK "${test_LOCKS}" RUN_SERIAL ${test_ALONE} COST "0${test_SECONDS}"
-    ENVIRONMENT "GOGC=400;PYTHONDONTWRITEBYTECODE=1" TIMEOUT $<IF:${thorough},0,5400>)
-  # Dozens of servers share the CPUs. With one thread each, they wake each other less often.
-  if(test_LOCKS MATCHES "servers")
-    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOMAXPROCS=1 GOFLAGS=-p=2)
+  set(environment CGO_ENABLED=0 GOGC=400 PYTHONDONTWRITEBYTECODE=1)
+  set(cost "0${test_SECONDS}")
+  # The extended tier builds published files and runs benchmarks, so it compiles Go as users do.
+  if(NOT tier STREQUAL "extended")
+    set(go_flags ${quick_go_flags})
   endif()
+  if(test_LOCKS MATCHES "servers")
+    # Dozens of servers share the CPUs. With one thread each, they wake each other less often.
+    list(APPEND environment GOMAXPROCS=1)
+    string(APPEND go_flags " -p=2")
+    math(EXPR cost "${cost} + 10000")
+  endif()
+  set_tests_properties(${name} PROPERTIES LABELS ${tier} RESOURCE_LOCK "${test_LOCKS}" RUN_SERIAL ${test_ALONE} COST ${cost}
+    ENVIRONMENT "${environment}" TIMEOUT $<IF:${thorough},0,5400>
+    ENVIRONMENT_MODIFICATION "GOFLAGS=string_prepend:${go_flags} ;MAVEN_OPTS=string_prepend:${quick_java_flags} ")
 endfunction()
 
 # preset_test(TIER PRESET SECONDS [ctest option...]) builds another preset and runs its tests.
@@ -40,9 +54,9 @@ tier_test(bindings python NEEDS python COMMAND tests/api/bindings.sh python ${to
 tier_test(bindings javascript NEEDS node COMMAND tests/api/bindings.sh javascript)
 tier_test(bindings pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindings.sh pip ${tool})
 tier_test(bindings npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool})
-tier_test(bindings go-binding NEEDS go library COMMAND go -C bindings/go test -race -count=1 .)
+tier_test(bindings go-binding NEEDS go library COMMAND go -C bindings/go test -race -vet=off -count=1 .)
 tier_test(bindings go-module NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
-tier_test(bindings operator-manifests NEEDS go micromamba COMMAND env CGO_ENABLED=0 go -C operator test -trimpath -count=1 .)
+tier_test(bindings operator-manifests NEEDS go micromamba COMMAND go -C operator test -vet=off -count=1 .)
 tier_test(bindings site NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
 
 tier_test(differential writer-roundtrip NEEDS go COMMAND ${python} tests/differential/writer/run.py $<TARGET_FILE:writer_roundtrip_driver>

@@ -10,7 +10,7 @@ root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../../.." && pwd)
 command=$1
 stage=$(mktemp -d)
 trap 'chmod -R u+w -- "$stage" && rm -rf -- "$stage"' EXIT
-export GOMODCACHE=$stage/modules GOFLAGS="-modcacherw -trimpath" GOWORK=off
+export GOMODCACHE=$stage/modules GOFLAGS="${GOFLAGS-} -modcacherw -trimpath" GOWORK=off
 
 # The tests import the package by its old name, so it gets that.
 mkdir -p -- "$stage/bindings/go"

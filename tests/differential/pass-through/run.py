@@ -54,7 +54,7 @@ def build_reference(folder):
     """Builds the Go program; None where there is no Go or its modules cannot be had."""
     if shutil.which("go") is None:
         return None
-    environment = dict(os.environ, GOFLAGS="-mod=readonly", GOTOOLCHAIN="local", GOWORK="off")
+    environment = dict(os.environ, GOTOOLCHAIN="local", GOWORK="off")
     if subprocess.run(["go", "mod", "download"], cwd=FOLDER, env=environment, capture_output=True).returncode != 0:
         return None
     program = os.path.join(folder, "reference")

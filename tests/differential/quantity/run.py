@@ -159,7 +159,7 @@ def compare(line, go, ours, explained):
 def go_program(folder):
     if shutil.which("go") is None:
         return None
-    environment = dict(os.environ, GOFLAGS="-mod=readonly", GOTOOLCHAIN="local", GOWORK="off")
+    environment = dict(os.environ, GOTOOLCHAIN="local", GOWORK="off")
     if subprocess.run(["go", "mod", "download"], cwd=GO_FOLDER, env=environment, capture_output=True).returncode != 0:
         return None
     program = os.path.join(folder, "goquantity")

@@ -85,7 +85,7 @@ def go_reader(folder):
     """Builds the Go reader; None where there is no Go or its modules cannot be had."""
     if shutil.which("go") is None:
         return None
-    environment = dict(os.environ, GOFLAGS="-mod=readonly", GOTOOLCHAIN="local", GOWORK="off")
+    environment = dict(os.environ, GOTOOLCHAIN="local", GOWORK="off")
     if subprocess.run(["go", "mod", "download"], cwd=GO_FOLDER, env=environment, capture_output=True).returncode != 0:
         return None
     program = os.path.join(folder, "goreader")

@@ -1,4 +1,4 @@
-"""The real cert-manager (see cert-manager/main.go) with a private CA."""
+"""The real cert-manager (see ../control-plane/cert-manager/main.go) with a private CA."""
 from __future__ import annotations
 
 import base64
@@ -15,9 +15,9 @@ METRICS = "10.0.0.1:9402"
 
 def start(cluster: Cluster) -> None:
     """Installs the CRDs and starts the controller, which ends with the cluster."""
-    built = subprocess.check_output([HERE / "cert-manager/build.sh"], text=True).strip()
-    cluster.kubectl("apply", "--server-side", "-f", f"{built}/crds")
-    cluster.kubectl("wait", "--for=condition=established", "-f", f"{built}/crds")
+    built = subprocess.check_output([HERE.parent / "control-plane/build.sh", "cert-manager"], text=True).strip()
+    cluster.kubectl("apply", "--server-side", "-f", f"{built}/cert-manager-crds")
+    cluster.kubectl("wait", "--for=condition=established", "-f", f"{built}/cert-manager-crds")
     with (cluster.state / "logs/cert-manager.log").open("w") as log:
         subprocess.Popen([K, "--sh", f"{built}/cert-manager"], stdout=log, stderr=log)
 

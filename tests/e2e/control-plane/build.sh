@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Gets Kubernetes' programs from conda-forge and compiles etcd, KWOK and CoreDNS from the modules that are pinned here, into a
+# Gets Kubernetes' programs from conda-forge and compiles etcd, KWOK, CoreDNS and cert-manager as go.mod pins them, into a
 # folder of the cache named after all that. Nothing is done, and neither micromamba nor Go is needed, when it is all there.
 # The last line of stdout is that folder.
 #
@@ -26,9 +26,8 @@ declare -A package=(
   [etcd]=go.etcd.io/etcd/server/v3
   [kwok]=sigs.k8s.io/kwok/cmd/kwok
   [coredns]=control-plane/coredns
+  [cert-manager]=control-plane/cert-manager
 )
-# These ask for other versions of the same libraries, so they have modules of their own.
-declare -A module=([kwok]=kwok [coredns]=coredns)
 
 wanted=("$@")
 if ((${#wanted[@]} == 0)); then
@@ -50,7 +49,10 @@ install() {
 compile() {
   use_go
   echo "$1: compiling" >&2
-  time CGO_ENABLED=0 nice -n 10 go -C "${module[$1]:-.}" build -p "${PLANE_JOBS:-2}" -trimpath -ldflags='-s -w' -o "$bin/$1.new" "$2"
+  time CGO_ENABLED=0 nice -n 10 go build -p "${PLANE_JOBS:-2}" -trimpath -ldflags='-s -w' -o "$bin/$1.new" "$2"
+  if [[ $1 == cert-manager ]]; then
+    command install -D -m 644 -t "$bin/cert-manager-crds" -- "$(go list -m -f '{{.Dir}}' github.com/cert-manager/cert-manager)"/deploy/crds/*.yaml
+  fi
   mv -- "$bin/$1.new" "$bin/$1"
 }
 

@@ -8,7 +8,7 @@ cache=${PRAVEGAGEN_CACHE:-$HOME/.cache/pravegagen}
 # Raise it when build.sh compiles differently: binaries are found by what they are made from.
 recipe=2
 kubernetes_version=1.34.3
-stamp=$(cd -- "$here" && { echo "$recipe"; cat go.mod go.sum */go.mod */go.sum coredns/main.go; } | sha256sum | cut -c1-10)
+stamp=$(cd -- "$here" && { echo "$recipe"; cat go.mod go.sum */main.go; } | sha256sum | cut -c1-10)
 
 bin=$(realpath -m -- "${PLANE_BIN:-$cache/control-plane-v$kubernetes_version-$stamp}")
 state=$(realpath -m -- "${PLANE_STATE:-$cache/plane-state}")
