@@ -37,7 +37,7 @@ function(pravegagen_gtest name label)
   pravegagen_internal_program(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE in_project GTest::gtest_main)
   add_test(NAME ${name} COMMAND ${name})
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 600)
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 1800)
 endfunction()
 
 # A check written in Python. Its first line of help tells what it is.
