@@ -50,20 +50,20 @@ tier_test(lint linters SECONDS 200 NEEDS lint wasm go node python library COMMAN
 tier_test(lint kubernetes-types NEEDS go COMMAND scripts/generate/kubernetes-types/generate --check)
 
 tier_test(bindings wasm-build SECONDS 150 NEEDS node COMMAND tests/api/bindings.sh wasm)
-tier_test(bindings python NEEDS python COMMAND tests/api/bindings.sh python ${tool})
+tier_test(bindings python SECONDS 90 NEEDS python COMMAND tests/api/bindings.sh python ${tool})
 tier_test(bindings javascript NEEDS node COMMAND tests/api/bindings.sh javascript)
 tier_test(bindings pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindings.sh pip ${tool})
 tier_test(bindings npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool})
-tier_test(bindings go-binding NEEDS go library COMMAND go -C bindings/go test -race -vet=off -count=1 .)
-tier_test(bindings go-module NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
+tier_test(bindings go-binding SECONDS 60 NEEDS go library COMMAND go -C bindings/go test -race -vet=off -count=1 .)
+tier_test(bindings go-module SECONDS 100 NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
 tier_test(bindings operator-manifests NEEDS go micromamba COMMAND go -C operator test -vet=off -count=1 .)
-tier_test(bindings site NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
+tier_test(bindings site SECONDS 60 NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
 
 tier_test(differential writer-roundtrip NEEDS go COMMAND ${python} tests/differential/writer/run.py $<TARGET_FILE:writer_roundtrip_driver>
   --require-go --count $<IF:${thorough},2000,500>)
 tier_test(differential quantity-parity NEEDS go COMMAND ${python} tests/differential/quantity/run.py $<TARGET_FILE:quantity_parity_driver>
   --require-go)
-tier_test(differential pass-through-parity NEEDS go COMMAND ${python} tests/differential/pass-through/run.py
+tier_test(differential pass-through-parity SECONDS 80 NEEDS go COMMAND ${python} tests/differential/pass-through/run.py
   $<TARGET_FILE:pass_through_parity_driver> --require-go --count $<IF:${thorough},30000,10000>)
 tier_test(differential reader-parity NEEDS go COMMAND ${python} tests/differential/reader/run.py --reader $<TARGET_FILE:reader_parity>
   $<${thorough}:--count=250000> $<${thorough}:--seed=2>)
@@ -88,9 +88,9 @@ else()
 endif()
 
 tier_test(integrations sarif NEEDS python COMMAND python3 tests/integrations/sarif.py ${tool})
-tier_test(integrations tools NEEDS integrations go micromamba COMMAND ${python} tests/integrations/run.py ${tool})
-tier_test(integrations bundles NEEDS integrations go micromamba COMMAND ${python} tests/integrations/bundles/run.py ${tool})
-tier_test(integrations monitoring COMMAND ${python} tests/integrations/monitoring/run.py --pravegagen ${tool})
+tier_test(integrations tools SECONDS 50 NEEDS integrations go micromamba COMMAND ${python} tests/integrations/run.py ${tool})
+tier_test(integrations bundles SECONDS 150 NEEDS integrations go micromamba COMMAND ${python} tests/integrations/bundles/run.py ${tool})
+tier_test(integrations monitoring SECONDS 70 COMMAND ${python} tests/integrations/monitoring/run.py --pravegagen ${tool})
 tier_test(integrations graph NEEDS browser COMMAND ${python} tests/integrations/graph/run.py ${tool})
 tier_test(integrations plan-page NEEDS node browser COMMAND node --test-reporter spec tests/integrations/graph/plan-page.test.js ${tool})
 

@@ -65,6 +65,7 @@ clusters:
 - name: plane
   cluster:
     server: https://127.0.0.1:$port_apiserver
+    disable-compression: true
     certificate-authority-data: $(base64 -w0 <"$pki/ca.crt")
 users:
 - name: $2

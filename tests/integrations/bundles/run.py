@@ -5,6 +5,7 @@ chart; so Helm 3 does with all values changed (those of examples/quickstart.yaml
 the same changes in the fields that the chart's schema names; kustomize makes them of the folder, kubectl without any plugin too; and each
 component adds what its settings add to a render.
 """
+import functools
 import itertools
 import json
 import os
@@ -36,6 +37,7 @@ def run(*command, **more):
     return done.stdout
 
 
+@functools.lru_cache(maxsize=16)
 def objects(text):
     """By kind, namespace and name. A checksum may be another one, as Helm computes its own when a value is changed."""
     found = {}
