@@ -9,8 +9,6 @@ set(python ${PRAVEGAGEN_PYTHON} -B)
 set(all_servers servers-1 servers-2 servers-3)
 # Go's build cache is keyed on the flags, so the tests share them. Inlining takes much of the time to compile Kubernetes' libraries.
 set(quick_go_flags "-trimpath -gcflags=all=-dwarf=false '-gcflags=...k8s.io/...=-dwarf=false -l'")
-# Maven exits before the optimizing compiler pays off.
-set(quick_java_flags -XX:TieredStopAtLevel=1)
 
 # tier_test(TIER NAME [ALONE] [SECONDS estimate] [NEEDS prerequisite...] [LOCKS lock...] COMMAND word...)
 # scripts/with provides the prerequisites. Tests with servers start first, and the others use the idle CPU time at a low priority.
@@ -37,7 +35,7 @@ function(tier_test tier name)
   endif()
   set_tests_properties(${name} PROPERTIES LABELS ${tier} RESOURCE_LOCK "${test_LOCKS}" RUN_SERIAL ${test_ALONE} COST ${cost}
     ENVIRONMENT "${environment}" TIMEOUT $<IF:${thorough},0,5400>
-    ENVIRONMENT_MODIFICATION "GOFLAGS=string_prepend:${go_flags} ;MAVEN_OPTS=string_prepend:${quick_java_flags} ")
+    ENVIRONMENT_MODIFICATION "GOFLAGS=string_prepend:${go_flags} ")
 endfunction()
 
 # preset_test(TIER PRESET SECONDS [ctest option...]) builds another preset and runs its tests.
