@@ -9,7 +9,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0, persist-credentials: false}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .github/in-debian scripts/check release-files
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file build/dist/NOTES.md build/dist/*
         env:
