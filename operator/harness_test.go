@@ -55,7 +55,7 @@ func apiVersion(kind string) string {
 	return "v1"
 }
 
-// plane is the test control plane. The variable is set only by tests/e2e/control-plane/operator_tests.py, so that the tests never
+// plane is the test control plane. The variable is set only by tests/e2e/control-plane/test_operator.py, so that the tests never
 // write to another cluster.
 type plane struct {
 	config *rest.Config
@@ -95,7 +95,7 @@ type space struct {
 
 func requirePlane(t testing.TB) *plane {
 	if os.Getenv("PLANE_KUBECONFIG") == "" {
-		t.Skip("requires a control plane; run tests/e2e/control-plane/operator_tests.py")
+		t.Skip("requires a control plane; run tests/e2e/control-plane/test_operator.py")
 	}
 	return connect()
 }

@@ -1,16 +1,18 @@
-# The default tests, which need only Debian packages. Their CTest labels are unit, large, golden, property, cli, capi, consumer, parity, reports,
-# schema and docs. tiers.cmake defines the tests that need more.
+# The tests that need only Debian packages. Those with the label full-inputs form the lane of that name, and all others are the default
+# tests. lanes.cmake defines the other lanes.
+set(PRAVEGAGEN_SEED 1 CACHE STRING "The seed for random inputs, and for the share of the generated inputs that the default tests use")
+
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 
-# The first python3 on the PATH may be one that does not see the distribution's modules.
+# The distribution's Python is preferred, because scripts/check installs the modules for it.
 function(has_test_modules result python)
-  execute_process(COMMAND ${python} -c "import jsonschema, yaml" RESULT_VARIABLE failed ERROR_QUIET)
+  execute_process(COMMAND ${python} -c "import jsonschema, pytest, yaml" RESULT_VARIABLE failed ERROR_QUIET)
   if(failed)
     set(${result} FALSE PARENT_SCOPE)
   endif()
 endfunction()
-find_program(PRAVEGAGEN_PYTHON python3 VALIDATOR has_test_modules REQUIRED DOC "Python 3 with PyYAML and jsonschema")
+find_program(PRAVEGAGEN_PYTHON python3 HINTS /usr/bin VALIDATOR has_test_modules REQUIRED DOC "Python 3 with pytest, PyYAML and jsonschema")
 
 set(golden_dir ${PROJECT_SOURCE_DIR}/golden)
 
@@ -51,30 +53,48 @@ function(pravegagen_script_test name label)
   endif()
 endfunction()
 
+set(pytest -m pytest --build=${PROJECT_BINARY_DIR} --seed=${PRAVEGAGEN_SEED})
+
+# pravegagen_pytest(NAME LABEL PATH [SAMPLED]) runs the pytest cases in a file or a directory.
+# With SAMPLED, the test uses a quarter of its generated inputs, and the test NAME-full uses all of them.
+function(pravegagen_pytest name label path)
+  cmake_path(ABSOLUTE_PATH path NORMALIZE)
+  if(ARGN STREQUAL "SAMPLED")
+    pravegagen_script_test(${name} ${label} ${pytest} ${path} --sample)
+    pravegagen_script_test(${name}-full full-inputs ${pytest} ${path})
+  else()
+    pravegagen_script_test(${name} ${label} ${pytest} ${path})
+  endif()
+endfunction()
+
 pravegagen_gtest(test_unit unit)
-file(GLOB directories CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} unit/*)
-foreach(directory IN LISTS directories)
-  pravegagen_add_directories(test_unit ${directory})
+# Each unit compiles the standard library's templates again, so the directories share three units. Names in anonymous namespaces must be
+# unique within a unit. A new directory joins the last one.
+set(first unit/value unit/commands unit/catalog unit/graph)
+set(second unit/schema unit/rules unit/definitions unit/delta unit/text unit/plan)
+file(GLOB others CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} unit/*)
+list(REMOVE_ITEM others ${first} ${second})
+foreach(directories IN ITEMS first second others)
+  pravegagen_add_directories(test_unit ${${directories}})
 endforeach()
 target_precompile_headers(test_unit PRIVATE <algorithm> <filesystem> <fstream> <gtest/gtest.h>)
 
-# The tests with huge inputs or exhaustive searches take most of the time. Their own label keeps `ctest -L unit` quick.
+# The tests with huge inputs or exhaustive searches take most of the time, so they are not default tests.
 set(large_tests "*ReaderLarge*:Survival.*TryingAllLosses*")
 set_tests_properties(test_unit PROPERTIES ENVIRONMENT "GTEST_FILTER=-${large_tests}")
 add_test(NAME test_large COMMAND test_unit --gtest_filter=${large_tests})
-set_tests_properties(test_large PROPERTIES LABELS large TIMEOUT 1800)
+set_tests_properties(test_large PROPERTIES LABELS "large;full-inputs" TIMEOUT 1800)
 
 file(GLOB sources CONFIGURE_DEPENDS property/*.cc)
 if(sources)
   pravegagen_gtest(test_property property ${sources})
   target_link_libraries(test_property PRIVATE rapidcheck)
-  # Each run draws the same; with RC_PARAMS="seed=… max_success=…" in the environment the program itself draws others.
-  # Sanitizers make it many times slower.
-  set(draws 400)
-  if(PRAVEGAGEN_SANITIZE)
-    set(draws 100)
-  endif()
-  set_tests_properties(test_property PROPERTIES ENVIRONMENT "RC_PARAMS=seed=20 max_success=${draws}" TIMEOUT 1800)
+  set_tests_properties(test_property PROPERTIES ENVIRONMENT
+    "RC_PARAMS=seed=${PRAVEGAGEN_SEED} max_success=100;SAMPLE_SEED=${PRAVEGAGEN_SEED}")
+  # Sanitizers make these tests many times slower.
+  add_test(NAME test_property-full COMMAND test_property)
+  set_tests_properties(test_property-full PROPERTIES LABELS full-inputs TIMEOUT 1800
+    ENVIRONMENT "RC_PARAMS=seed=${PRAVEGAGEN_SEED} max_success=$<IF:$<BOOL:${PRAVEGAGEN_SANITIZE}>,100,400>")
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS golden/*.cc)
@@ -93,7 +113,7 @@ if(sources)
     "LOCPATH=${locales};LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/golden/lsan.supp")
 endif()
 
-# The drivers of the differential tests (tiers.cmake).
+# The drivers of the differential tests (lanes.cmake).
 pravegagen_internal_program(reader_parity differential/reader/reader_parity.cc)
 pravegagen_internal_program(quantity_parity_driver differential/quantity/driver.cc)
 pravegagen_internal_program(pass_through_parity_driver differential/pass-through/driver.cc)
@@ -102,11 +122,10 @@ pravegagen_internal_program(writer_roundtrip_driver differential/writer/driver.c
 pravegagen_internal_program(random_resources property/random/main.cc property/generate.cc)
 target_link_libraries(random_resources PRIVATE rapidcheck)
 
-# Only the tests of tiers.cmake run these programs, and they use the release build.
-if(PRAVEGAGEN_SANITIZE)
-  set_target_properties(reader_parity quantity_parity_driver pass_through_parity_driver writer_roundtrip_driver random_resources
-    PROPERTIES EXCLUDE_FROM_ALL ON)
-endif()
+# Only the tests of lanes.cmake run these programs. scripts/check builds this target when it selects such a test.
+set(programs reader_parity quantity_parity_driver pass_through_parity_driver writer_roundtrip_driver random_resources)
+set_target_properties(${programs} PROPERTIES EXCLUDE_FROM_ALL ON)
+add_custom_target(lane_programs DEPENDS ${programs})
 
 find_package(yaml-cpp REQUIRED)
 pravegagen_gtest(test_readback unit differential/writer/readback_test.cc differential/writer/corpus.cc)
@@ -125,4 +144,10 @@ if(PROJECT_BINARY_DIR STREQUAL "${PROJECT_SOURCE_DIR}/build/release")
     PASS_REGULAR_EXPRESSION "no work to do.*kind: StatefulSet.*kind: StatefulSet.*kind: StatefulSet")
 endif()
 
-include(tiers.cmake)
+pravegagen_pytest(manifest-checks unit e2e/cluster/test_manifest_checks.py)
+# Instrumented builds omit some tests.
+if(NOT PRAVEGAGEN_SANITIZE AND NOT PRAVEGAGEN_COVERAGE)
+  pravegagen_pytest(lanes docs test_lanes.py)
+endif()
+
+include(lanes.cmake)

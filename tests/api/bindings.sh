@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Usage: bindings.sh python COMMAND | javascript | pip COMMAND | npm COMMAND | wasm
+# Usage: bindings.sh python COMMAND | javascript | pip COMMAND TEST... | npm COMMAND TEST... | wasm
 #
 # Tests a package as its users install it, with the committed go/pravegagen.wasm. `wasm` tests the modules built from the current sources.
 # `pip` and `npm` test the pravegagen command that these tools install, against the native COMMAND.
+# The variable PYTHON names a Python that has pytest.
 set -euo pipefail
 
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -23,7 +24,8 @@ test_python() {
     "$input" | cmp - "$stage/expected"
 }
 
-# Usage: test_command COMMAND INSTALL PACKAGE. `INSTALL SOURCE` installs the command as $prefix/bin/pravegagen.
+# Usage: test_command COMMAND INSTALL PACKAGE TEST...
+# `INSTALL SOURCE` installs the command as $prefix/bin/pravegagen.
 test_command() {
   local source prefix tool input=$root/examples/quickstart.yaml
   export XDG_CACHE_HOME=$stage/cache
@@ -39,8 +41,7 @@ test_command() {
     "$2" "$source"
     PATH=$stage/path "$prefix/bin/pravegagen" render "$input" | cmp - "$stage/expected"
   done
-  python3 -B "$root/tests/cli/launcher.py" "$prefix/bin/pravegagen"
-  python3 -B "$root/tests/cli/run.py" --launcher "$prefix/bin/pravegagen"
+  "$PYTHON" -B -m pytest --launcher="$prefix/bin/pravegagen" "${@:4}"
 }
 
 install_with_pip() {
@@ -63,27 +64,42 @@ test_javascript() {
   GOLDEN=$root/golden node --test --test-reporter spec
 }
 
+# Usage: check_growth MODULE RECORDING. The compressed MODULE may be a tenth larger than the latest recording that differs from it.
+check_growth() {
+  local commit size previous
+  for commit in $(git log -2 --format=%h -- "$2"); do
+    if git show "$commit:$2" | cmp --quiet - "$1"; then continue; fi
+    size=$(gzip -9 <"$1" | wc -c)
+    previous=$(git show "$commit:$2" | gzip -9 | wc -c)
+    echo "$2 has $size bytes compressed, and had $previous in commit $commit."
+    ((size * 10 <= previous * 11)) && return
+    echo "The module has grown by more than a tenth. Look for a new dependency or a large table." >&2
+    return 1
+  done
+  echo "Missing prerequisite: an earlier recording of $2. Run 'git fetch --unshallow'." >&2
+  return 1
+}
+
 test_wasm() {
-  local module size
+  local module
   module=$(scripts/wasm)
-  size=$(gzip -9 --stdout "$module" | wc -c)
-  echo "The module has $size bytes compressed; the limit is 1300000."
-  ((size <= 1300000))
+  check_growth "$module" go/pravegagen.wasm
+  check_growth "${module%/*}/pravegagen-cli.wasm" bindings/pravegagen-cli.wasm
   cmp --quiet -- "$module" go/pravegagen.wasm || test_javascript "$module"
   cd -- "$root"
   if ! cmp --quiet -- "${module%/*}/pravegagen-cli.wasm" bindings/pravegagen-cli.wasm; then
     mkdir -- "$stage/js"
     cp -- package.json "${module%/*}/pravegagen-cli.wasm" "$stage"
     cp -- bindings/js/cli.js "$stage/js"
-    python3 -B tests/cli/run.py --launcher "$stage/js/cli.js"
+    "$PYTHON" -B -m pytest --launcher="$stage/js/cli.js" tests/cli/test_command_line.py
   fi
 }
 
 case ${1-} in
   python) test_python "$2" ;;
   javascript) test_javascript ;;
-  pip) python3 -m hatchling build -t wheel -d "$stage" && test_command "$2" install_with_pip "$stage"/*.whl ;;
-  npm) npm pack --silent --pack-destination "$stage" && test_command "$2" install_with_npm "$stage"/*.tgz ;;
+  pip) python3 -m hatchling build -t wheel -d "$stage" && test_command "$2" install_with_pip "$stage"/*.whl "${@:3}" ;;
+  npm) npm pack --silent --pack-destination "$stage" && test_command "$2" install_with_npm "$stage"/*.tgz "${@:3}" ;;
   wasm) test_wasm ;;
-  *) echo "usage: bindings.sh python COMMAND | javascript | pip COMMAND | npm COMMAND | wasm" >&2; exit 2 ;;
+  *) echo "usage: bindings.sh python COMMAND | javascript | pip COMMAND TEST... | npm COMMAND TEST... | wasm" >&2; exit 2 ;;
 esac

@@ -26,7 +26,7 @@ OUTDATED_STUBS = {
 
 
 def load_runner():
-    spec = importlib.util.spec_from_file_location("cli_cases", CLI_TESTS / "run.py")
+    spec = importlib.util.spec_from_file_location("case_files", CLI_TESTS.parent / "support/case_files.py")
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return module

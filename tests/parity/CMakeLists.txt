@@ -1,2 +1,2 @@
 # Operator mode against recordings of the operators' own code.
-pravegagen_script_test(parity parity ${CMAKE_CURRENT_SOURCE_DIR}/run.py $<TARGET_FILE:pravegagen>)
+pravegagen_pytest(parity parity test_parity.py)

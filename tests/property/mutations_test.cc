@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <cstdlib>
 #include <string>
 #include <utility>
 #include <vector>
@@ -181,10 +182,15 @@ class EveryMistake : public testing::TestWithParam<Mode> {};
 TEST_P(EveryMistake, IsToldAtItsField) {
   std::size_t tried = 0;
   std::size_t missed = 0;
+  // With SAMPLE_SEED, the test tries every fourth mutation, and the seed selects the first.
+  const char* seed = std::getenv("SAMPLE_SEED");
+  const std::size_t stride = seed == nullptr ? 1 : 4;
+  std::size_t number = seed == nullptr ? 0 : std::stoul(seed);
   for (const KindFacts& kind : kinds()) {
     Mutations mutations(GetParam());
     mutations.add_table(kind.spec(), {"spec"});
     for (const Mutation& mutation : mutations.all()) {
+      if (number++ % stride != 0) continue;
       const Value spec = built(mutation.path.parts(), 1, mutation.value);
       CompileOptions options;
       options.mode = GetParam();
@@ -198,7 +204,7 @@ TEST_P(EveryMistake, IsToldAtItsField) {
     }
   }
   EXPECT_EQ(missed, 0U) << "of " << tried;
-  EXPECT_GT(tried, 5000U);
+  EXPECT_GT(tried, 5000U / stride);
   RecordProperty("tried", static_cast<int>(tried));
 }
 

@@ -1,19 +1,17 @@
-"""Calls the library through the driver that the first argument names, and performs its reads and writes on a cluster in memory."""
+"""Calls the library, and performs its reads and writes on a cluster in memory."""
 
 import json
 import pathlib
-import sys
 import unittest
 
 import jsonschema
+import pytest
 import yaml
 from cluster import Cluster
-from cluster.library import Library, perform_write
+from cluster.library import perform_write
 from cluster.resources import ZK
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-DRIVER = Library(sys.argv.pop(1))
-call = DRIVER.call
 RECORDING = ROOT / "tests/parity/cases/stack-zk-bk-pravega"
 SCHEMAS = {f"file:///{name}": json.loads((ROOT / "docs" / name).read_text()) for name in ("results.schema.json", "plan.schema.json")}
 
@@ -24,6 +22,10 @@ def check_schema(action, output):
 
 
 class LoopTest(unittest.TestCase):
+    @pytest.fixture(autouse=True)
+    def use_library(self, library, pytestconfig):
+        self.library, self.config = library, pytestconfig
+
     def setUp(self):
         self.cluster = Cluster()
         self.progress = {}
@@ -31,7 +33,7 @@ class LoopTest(unittest.TestCase):
         self.known_reads = []
 
     def answered(self, action, inputs, **options):
-        return DRIVER.call_with_reads(self.cluster, action, inputs, self.progress, self.known_reads, **options)
+        return self.library.call_with_reads(self.cluster, action, inputs, self.progress, self.known_reads, **options)
 
     def perform(self, step, key):
         for write in step.get("writes", []):

@@ -1,13 +1,11 @@
 """Runs the action `reconcile` as the operator does, and can kill it after a write."""
 
 import copy
-import sys
 
 from client import LoopTest
 from cluster import ApiError
 from cluster.resources import API_VERSIONS, BK, PV, ZK, resource
-
-EVERY_WRITE = "--all" in sys.argv
+from sampling import share
 
 
 class KilledError(Exception):
@@ -92,4 +90,5 @@ class OperatorCase(LoopTest):
             change()
             self.settle()
             check()
-            kills += range(1, len(self.writes), 1 if EVERY_WRITE else stride) if self.kill_after is None else []
+            if self.kill_after is None:
+                kills += share(self.config, range(1, len(self.writes), 1 if self.config.getoption("thorough") else stride))

@@ -12,5 +12,5 @@ pravegagen_script_test(same_bytes capi ${CMAKE_CURRENT_SOURCE_DIR}/run.py --gold
 
 # Sanitizers bring a memory of their own.
 if(NOT PRAVEGAGEN_SANITIZE AND NOT PRAVEGAGEN_COVERAGE)
-  pravegagen_script_test(memory cli ${CMAKE_CURRENT_SOURCE_DIR}/memory.py $<TARGET_FILE:pravegagen>)
+  pravegagen_pytest(memory-layout cli test_memory_layout.py SAMPLED)
 endif()

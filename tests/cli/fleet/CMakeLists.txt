@@ -1,2 +1,5 @@
 # render --fleet as its users run it: in the pods of examples/fleet-job.yaml, on a terminal, and stopped halfway.
-pravegagen_script_test(fleet cli ${CMAKE_CURRENT_SOURCE_DIR}/run.py $<TARGET_FILE:pravegagen>)
+pravegagen_pytest(fleet cli test_fleet.py)
+
+add_library(kill_at_rename MODULE kill_at_rename.c)
+set_target_properties(kill_at_rename PROPERTIES C_EXTENSIONS ON C_VISIBILITY_PRESET default COMPILE_OPTIONS "" LINK_OPTIONS "")

@@ -5,4 +5,4 @@ target_link_libraries(test_jsonnet PRIVATE
 add_test(NAME test_jsonnet COMMAND test_jsonnet)
 set_tests_properties(test_jsonnet PROPERTIES LABELS unit TIMEOUT 600)
 
-pravegagen_script_test(jsonnet cli ${CMAKE_CURRENT_SOURCE_DIR}/run.py --golden ${golden_dir} $<TARGET_FILE:pravegagen>)
+pravegagen_pytest(jsonnet cli test_jsonnet.py SAMPLED)

@@ -1,11 +1,10 @@
-"""Runs the command on the minimal deployment. Each test script takes the command's path as its first argument."""
+"""Runs the command on the minimal deployment."""
 import json
 import pathlib
 import re
 import subprocess
-import sys
 
-PRAVEGAGEN = sys.argv.pop(1)
+PRAVEGAGEN = None  # A fixture in conftest.py sets this path.
 INPUT = pathlib.Path(__file__).resolve().parents[3] / "golden/hardened/minimal/input.yaml"
 CONFIG, ZK, BK, PV = "RenderConfig.spec", "ZookeeperCluster.spec", "BookkeeperCluster.spec", "PravegaCluster.spec.pravega"
 BOOKIES, STORES, CONTROLLERS = "StatefulSet/bk-bookie", "StatefulSet/pv-pravega-segment-store", "Deployment/pv-pravega-controller"

@@ -87,7 +87,7 @@ def main():
     parser.add_argument("--count", type=int, default=3000, help="how many resources (3000)")
     parser.add_argument("--first", type=int, default=0, help="the first one's seed (0)")
     parser.add_argument("--source", metavar="FOLDER", help="pravega-operator v0.5.7, for where its module cannot be had")
-    parser.add_argument("--record", metavar="FOLDER", type=pathlib.Path, help="instead: put them there as cases of tests/parity/run.py")
+    parser.add_argument("--record", metavar="FOLDER", type=pathlib.Path, help="instead: put them there as cases of tests/parity")
     options = parser.parse_args()
     seeds = range(options.first, options.first + options.count)
     resources = [stacks.resource(seed) for seed in seeds]

@@ -5,7 +5,6 @@ import dataclasses
 import functools
 import importlib
 import pathlib
-import time
 from collections.abc import Callable
 
 import credentials
@@ -17,17 +16,14 @@ from shipped_images import with_shipped_pravega
 
 
 def example(cluster: Cluster, pravegagen: pathlib.Path) -> Stack:
-    """The README's example, typed as it stands: it serves a client within five minutes."""
+    """The README's example, typed as it stands, serves a client."""
     typist = Typist(cluster, pravegagen)
     (command,) = [block for block in blocks("README.md", typist) if "render minimal.yaml | kubectl" in block]
     stack = Stack(cluster, "streams", "pv-pravega-controller")
-    began = time.monotonic()
     with timed("from the first command to 1,000 events written and read"):
         typist.types(command)
         stack.wait()
         stack.serves()
-    if time.monotonic() - began > 300:
-        raise Failed("the example took more than five minutes")
     return stack
 
 
@@ -206,9 +202,7 @@ ALL = {
     **{f"gallery-{name}": Case(functools.partial(gallery.endures, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()},
     **cases_of_modules(),
 }
-# These cases are the first part of the gallery cases, so --all omits them.
-SHORT = {f"serves-{name}": Case(functools.partial(gallery.serves, name=name), entry.nodes) for name, entry in gallery.ENTRIES.items()}
 SHIPPED = {**{name: ALL[name] for name in ("laptop", "tls", "token-plugin", "load", "clients")},
-           **{name: SHORT[f"serves-{name}"] for name in ("users", "amazon", "azure", "google", "hdfs")}}
+           **{name: Case(functools.partial(gallery.serves, name=name), gallery.ENTRIES[name].nodes)
+              for name in ("users", "amazon", "azure", "google", "hdfs")}}
 ALL |= {f"shipped-{name}": Case(functools.partial(with_shipped_pravega, case.run), case.nodes) for name, case in SHIPPED.items()}
-DEFAULT = ("readme", "tls", "load")

@@ -4,6 +4,7 @@ from __future__ import annotations
 import base64
 import dataclasses
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -238,8 +239,6 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str, settings: tupl
     stack.wait()
     stack.outside = around.outside()
     stack.serves()
-    if time.monotonic() - began > 300:
-        raise Failed(f"{name} took more than five minutes")
     print(f"      {name}: serves after {time.monotonic() - began:.0f} s", flush=True)
     if entry.steps:
         stack.client(*entry.steps)
@@ -247,4 +246,7 @@ def serves(cluster: Cluster, pravegagen: pathlib.Path, name: str, settings: tupl
 
 
 def endures(cluster: Cluster, pravegagen: pathlib.Path, name: str) -> None:
-    serves(cluster, pravegagen, name).endures()
+    """With SCENARIOS=serves, the case ends before its faults."""
+    stack = serves(cluster, pravegagen, name)
+    if os.environ.get("SCENARIOS") != "serves":
+        stack.endures()

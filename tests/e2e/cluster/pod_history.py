@@ -65,7 +65,7 @@ class Pod:
 
     @property
     def log_directory(self) -> pathlib.Path:
-        """Its path resembles that of a node's logs, so that `run.py --logs` copies it."""
+        """Its path resembles that of a node's logs, so that the option --logs copies it."""
         return self.cluster.state / "node-history/log/pods" / f"{self.manifest['metadata']['namespace']}_{self.name}_{self.uid}"
 
     def keep_logs(self) -> None:

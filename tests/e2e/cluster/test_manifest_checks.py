@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Unit tests of manifest_checks.py. They need no cluster."""
 from __future__ import annotations
 
@@ -39,7 +38,3 @@ class Settings(unittest.TestCase):
     def test_unknown(self) -> None:
         self.assertIn("container.counts", self.problems(JAVA_OPTS="-Dpravegaservice.container.counts=4"))
         self.assertIn("bookiePorts", self.problems(BK_bookiePorts="1"))
-
-
-if __name__ == "__main__":
-    unittest.main()

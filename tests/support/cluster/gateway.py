@@ -37,7 +37,8 @@ class Gateway(contextlib.ExitStack):
         self.listener.listen()
         self.environment = {"PATH": f"{self.bin}:{os.defpath}", "CLUSTER_SOCKET": str(self.directory / "socket"),
                             "CLUSTER_CLOCK": str(self.directory / "clock"), "LD_PRELOAD": str(self.bin / "clock.so"),
-                            "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"}
+                            # By default, a sanitizer's report has exit code 1, which also means that a plan is blocked.
+                            "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0:exitcode=70", "UBSAN_OPTIONS": "exitcode=70"}
         self.publish_time()
 
     def publish_time(self):

@@ -1,1 +1,1 @@
-"""The checks that run.py runs against the control plane of this folder."""
+"""The checks of test_control_plane.py."""

@@ -45,40 +45,36 @@ def render(pravegagen, path, *options):
     return (done.stdout, None) if done.returncode == 0 else (None, f"render exits {done.returncode}: {done.stderr}")
 
 
-def parity(folder, pravegagen=None, wanted=lambda name: True):
-    """One case for each recording; the render of its input, or the recording itself without a renderer."""
+def parity(folder, pravegagen):
+    """Returns a case for each recording, with the render of its input."""
     def case(path):
         recorded = json.loads((path.parent / "expected.json").read_text())["items"]
         name = f"parity/{path.parent.name}"
-        if pravegagen is None:
-            return Case(name, copy.deepcopy(recorded), None, recorded)
         text, error = render(pravegagen, path, "--mode", "operator")
         return Case(name, [] if error else load_all(text), text, recorded, error)
 
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        return list(pool.map(case, [p for p in sorted(folder.glob("*/input.yaml")) if wanted(f"parity/{p.parent.name}")]))
+        return list(pool.map(case, sorted(folder.glob("*/input.yaml"))))
 
 
-def goldens(folder, pravegagen=None):
-    """One case for each golden; (cases, names left out). What `default` printed is rendered, if there is a program."""
-    cases, other = [], []
+def goldens(folder, pravegagen):
+    """Returns a case for each golden output. The output of `default` is rendered first, and that of `convert` is omitted."""
+    cases = []
     for path in sorted(folder.glob("**/expected.yaml")):
         name = "golden/" + str(path.parent.relative_to(folder))
         text, mode, level = path.read_text(), *promise(path.parent)
         objects = load_all(text)
         if not any(OURS.search(o["apiVersion"]) for o in objects):
             cases.append(Case(name, objects, text, level=level, warnings=server_warnings(path.parent)))
-        elif pravegagen and not converts(path.parent):
+        elif not converts(path.parent):
             text, error = render(pravegagen, path, "--mode", mode)
             cases.append(Case(name, [] if error else load_all(text), text, error=error, level=level))
-        else:
-            other.append(name)
-    return cases, other
+    return cases
 
 
 def gallery(folder, pravegagen):
-    """One case for each deployment of the gallery; none without a program."""
-    rendered = [(path.stem, *render(pravegagen, path)) for path in sorted(folder.glob("*.yaml"))] if pravegagen else []
+    """One case for each deployment of the gallery."""
+    rendered = [(path.stem, *render(pravegagen, path)) for path in sorted(folder.glob("*.yaml"))]
     return [Case(f"gallery/{name}", [] if error else load_all(text), text, error=error, level="restricted") for name, text, error in rendered]
 
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import fnmatch
-import functools
 import json
 import os
 import pathlib
@@ -20,7 +19,7 @@ import yaml
 
 from .cases import load_all
 from .live import PATIENCE, NotYet, ready, wait_until
-from .planning import BK, LARGER, PLANS, SIZE, ZK, Cluster, checked, edited
+from .planning import BK, LARGER, PLANS, SIZE, ZK, Cluster, edited
 
 KUBECTL = """#!/bin/bash
 if [ -e hold ]; then
@@ -319,12 +318,3 @@ def failures_of(check: Callable[[Scenario], None], scenario: Scenario) -> list[s
         scenario.kill()
         scenario.api.delete("v1", "Namespace", None, scenario.namespace)
     return []
-
-
-def run(plane: Any, report: Any, pravegagen: str, folder: str, pattern: str) -> None:
-    for check in SCENARIOS:
-        for executor in UPDATE:
-            name = f"{check.__name__.replace('_', '-')}-{executor}"
-            if fnmatch.fnmatch(name, pattern):
-                scenario = Scenario(Cluster(plane, pravegagen, name, folder), executor)
-                checked(report, f"{name}: {check.__doc__}", functools.partial(failures_of, check, scenario))

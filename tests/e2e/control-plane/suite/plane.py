@@ -119,3 +119,11 @@ class Plane:
             runs = list(pool.map(lambda folder: self.kubectl(*args, "-f", folder), folders))
         return subprocess.CompletedProcess(args, max(r.returncode for r in runs), "".join(r.stdout for r in runs),
                                            "".join(r.stderr for r in runs))
+
+
+def large_plane():
+    """Returns a control plane for tests that run side by side: its nodes are large, and its controllers are not throttled."""
+    plane = Plane(binaries(), lease=600, nodes=12)
+    plane.env.update(PLANE_NODE_CPU="1000", PLANE_NODE_MEMORY="4Ti", PLANE_NODE_PODS="250",
+                     PLANE_KCM_ARGS="--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=60s")
+    return plane

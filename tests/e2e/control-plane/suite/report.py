@@ -5,21 +5,15 @@ import time
 
 
 class Report:
-    def __init__(self, verbose=False, limit=20):
+    def __init__(self, limit=20):
         self.passed = 0
         self.failed = 0
-        self.left_out = 0
-        self._hushed = False
-        self._verbose = verbose
         self._limit = limit
         self._lock = threading.Lock()
-        self._began = time.monotonic()
 
     def check(self, name, results, note="", seconds=None):
         """results: {subject: [failure, ...]}; each subject is one check, an empty list means it passed."""
         bad = {s: f for s, f in results.items() if f}
-        if self._hushed:
-            return not bad
         with self._lock:
             self.passed += len(results) - len(bad)
             self.failed += len(bad)
@@ -33,27 +27,22 @@ class Report:
                         self._line(f"        {subject}: {failure}")
                     if len(failures) > self._limit:
                         self._line(f"        {subject}: and {len(failures) - self._limit} more")
-                elif self._verbose and len(results) > 1:
-                    self._line(f"          ok {subject}")
         return not bad
-
-    def hush(self):
-        """What checks find from now on is of no interest: the servers are being taken from under them."""
-        self._hushed = True
 
     def leave_out(self, name, reason):
         with self._lock:
-            self.left_out += 1
             self._line(f"----  {name}: not run: {reason}")
 
     def say(self, text):
         with self._lock:
             self._line(text)
 
-    def close(self):
-        rest = f", {self.left_out} not run" if self.left_out else ""
-        self._line(f"{self.passed} passed, {self.failed} failed{rest}  ({time.monotonic() - self._began:.0f}s)")
-        return 1 if self.failed or not self.passed else 0
+    def __enter__(self):
+        return self
+
+    def __exit__(self, error, *_):
+        """Fails the test if a check has failed, or if none has run."""
+        assert error or (self.passed and not self.failed), f"{self.failed} checks failed and {self.passed} passed; see the lines that start with FAIL"
 
     @staticmethod
     def _line(text):

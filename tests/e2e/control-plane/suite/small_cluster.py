@@ -1,17 +1,15 @@
-"""The smallest Pravega deployment in a namespace of its own, and a runner for scenarios that use it."""
+"""The smallest Pravega deployment in a namespace of its own."""
 from __future__ import annotations
 
-import concurrent.futures
 import fnmatch
-import functools
 import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from .cases import label, load_all
-from .interference import PVC, Changes, Scenario, expect, failures_of
+from .interference import PVC, Changes, Scenario, expect
 from .live import wait_until
-from .planning import BK, PV, ZK, Cluster, checked, edited
+from .planning import BK, PV, ZK, edited
 
 KINDS = {"v1": ("ConfigMap", PVC, "Pod", "Secret", "Service", "ServiceAccount"), "apps/v1": ("Deployment", "StatefulSet"), "batch/v1": ("Job",),
          "policy/v1": ("PodDisruptionBudget",), "networking.k8s.io/v1": ("NetworkPolicy",)}
@@ -96,16 +94,3 @@ def claim(name: str, labels: dict[str, str]) -> Any:
 
 
 Scenarios = Mapping[Callable[[SmallCluster], None], tuple[str, ...]]
-
-
-def run(scenarios: Scenarios, plane: Any, report: Any, pravegagen: str, folder: str, pattern: str) -> None:
-    """The scenarios mostly wait for minReadySeconds, so several run at once."""
-    def failures(check: Any, name: str, executor: str) -> list[str]:
-        return failures_of(check, SmallCluster(Cluster(plane, pravegagen, name, folder), executor))
-
-    with concurrent.futures.ThreadPoolExecutor(6) as pool:
-        for check, executors in scenarios.items():
-            for executor in executors:
-                name = f"{check.__name__.replace('_', '-')}-{executor}"
-                if any(fnmatch.fnmatch(name, part) for part in pattern.split(",")):
-                    pool.submit(checked, report, f"{name}: {check.__doc__}", functools.partial(failures, check, name, executor))

@@ -1,0 +1,91 @@
+"""What `status` and `plan` make of a cluster with full volumes, lost metadata or failing segment containers."""
+import json
+import unittest
+
+from deployment import BK, BOOKIES, CONTROLLERS, STORES, render, run, sizes
+
+CHANGE = {f"{BK}.options.journalMaxSizeMB": "128"}
+STORE = "pv-pravega-segment-store-0"
+CHANGES = "Container Changes: Desired = [0, 1], Current = [0], PendingTasks = [], ToStart = [1], ToStop = []."
+STARTED, STOPPED = "Container 1 has been registered.", "Container 1 has been unregistered."
+
+
+class Repair(unittest.TestCase):
+    def setUp(self):
+        self.live = {name: one for name, one in render({}).items() if one["kind"] != "Job"}
+        self.live["PersistentVolumeClaim/pv-tier2"]["status"] = {"phase": "Bound"}
+        for name in ("StatefulSet/zk", BOOKIES, STORES, CONTROLLERS):
+            spec = self.live[name]["spec"]
+            self.live[name]["status"] = {"currentRevision": "a", "updateRevision": "a", **dict.fromkeys(("replicas", "readyReplicas", "updatedReplicas"), spec["replicas"])}
+            for pod in (f"{name.split('/')[1]}-{ordinal}" for ordinal in range(spec["replicas"])):
+                labels = {**spec["template"]["metadata"]["labels"], "controller-revision-hash": "a"}
+                self.live[pod] = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": pod, "namespace": "streams", "labels": labels},
+                                  "spec": spec["template"]["spec"], "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+
+    def crash(self, code=1):
+        self.live[BOOKIES]["status"]["readyReplicas"] = 3
+        self.live["bk-bookie-1"]["status"] = {"containerStatuses": [{
+            "name": "bookie", "restartCount": 3, "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": {"exitCode": code}}}]}
+
+    def report(self, name, kind="ServerHealth", **content):
+        self.live["report"] = {"apiVersion": "pravegagen.io/v1alpha1", "kind": kind, "metadata": {"name": name, "namespace": "streams"}, **content}
+
+    def ask(self, *words, settings=None):
+        return run(settings or {}, *words, "--live=-", stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": list(self.live.values())}))
+
+    def stages(self, settings):
+        return json.loads(self.ask("plan", "-o", "json", settings=settings).stdout)["stages"]
+
+    def test_crash_looping_bookies_are_updated_first(self):
+        self.assertEqual(len(self.stages(CHANGE)), 1)
+        self.crash()
+        repair, rest = self.stages({**CHANGE, **sizes(journal="20Gi")})
+        (held,) = [one for action in repair["actions"] for one in action.get("manifests", []) if one["kind"] == "StatefulSet"]
+        self.assertEqual(held["spec"]["updateStrategy"], {"type": "OnDelete"})
+        self.assertNotIn("20Gi", json.dumps(held))
+        self.assertIn("journal-bk-bookie-1", json.dumps(repair))
+        self.assertNotIn("Job/", json.dumps(repair))
+        self.assertIn("Job/bk-bookie-copies", json.dumps(rest))
+
+    def test_interrupted_repair_continues(self):
+        self.live[BOOKIES]["spec"]["updateStrategy"] = {"type": "OnDelete"}
+        self.live[BOOKIES]["status"].update(updateRevision="b", updatedReplicas=1)
+        (rest,) = self.stages({})
+        self.assertEqual((rest["risk"], rest["actions"][0]["until"]), ("rolling", "noneMissing"))
+        self.crash()
+        self.assertIn("crash-looping", self.stages({})[0]["title"])
+
+    def test_full_volume_is_named_and_never_replaced(self):
+        self.crash()
+        self.assertIn("--replace", self.ask("status").stdout)
+        for writer, volume in (("JournalChannel", "journal"), ("EntryLoggerAllocator", "ledger"), ("FileInfo", "index")):
+            self.report("bk-bookie-1", log=f"java.io.IOException: No space left on device\n\tat org.apache.bookkeeper.bookie.{writer}.write\n")
+            self.assertIn(f"spec.storage.{volume}VolumeClaimTemplate", self.ask("status").stdout)
+            self.assertNotIn("--replace", self.ask("status").stdout)
+
+    def test_full_long_term_storage_blocks(self):
+        for percent, code in ((95, 0), (100, 1)):
+            self.report(STORE, diskUsage=f"overlay 9 9 0 100% /\n/dev/sdb 9 9 0 {percent}% /mnt/tier2\n")
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("VolumeFull")), (code, 1))
+
+    def test_lost_metadata_blocks_replace(self):
+        self.crash(78)
+        self.assertIn("MetadataMissing", self.ask("status").stdout)
+        self.assertNotIn("--replace", self.ask("status").stdout)
+        self.assertEqual(self.ask("plan", "--replace=bk-bookie-1").returncode, 1)
+        self.assertEqual(self.ask("plan", "--replace=bk-bookie-1", "--accept=PVG1915=Pod/bk-bookie-1").returncode, 0)
+
+    def test_ledgers_need_an_ensemble_of_writable_bookies(self):
+        for ids, findings in ((["a"], 0), (["a", "b"], 2)):
+            self.report("bk", "BookieHealth", readOnlyBookies=ids)
+            self.assertEqual(self.ask("status").stdout.count("TooFewWritableBookies"), findings)
+        self.live["bookies"] = self.live["report"]
+        self.report(STORE, settings="WAIT_FOR=bk-bookie-headless:3181\n-Dbookkeeper.ensemble.size=2\n")
+        self.assertEqual(self.ask("status").returncode, 0)
+
+    def test_segment_containers(self):
+        for lines, state in (([CHANGES, STARTED], "ready"), ([CHANGES], "not ready"), (["Stopping Container 1.", STOPPED], "ready"),
+                             ([CHANGES, "Starting container 1 failed: {}"] * 2, "blocked"), ([STOPPED, CHANGES, STARTED] * 2, "blocked")):
+            self.report(STORE, log="".join(f"INFO ZKSegmentContainerMonitor - {line}\n" for line in lines))
+            self.assertIn(f"PravegaCluster pv in namespace streams: {state}", self.ask("status").stdout)

@@ -1,0 +1,255 @@
+# The lanes: every test that is not a default test belongs to one. `scripts/check LANE` runs a lane, which should take at most 45 minutes on
+# two cores. These tests exist only in the CTest configuration "lanes", so a plain `ctest` never runs them.
+set(tool $<TARGET_FILE:pravegagen>)
+set(python ${PRAVEGAGEN_PYTHON} -B)
+# Servers have time limits, so only three tests with a control plane run at once, and none runs beside real nodes.
+set(all_servers servers-1 servers-2 servers-3)
+set(plane_needs go micromamba servers)
+# Go's build cache is keyed on the flags, so the tests share them. Inlining takes much of the time to compile Kubernetes' libraries.
+set(quick_go_flags "-trimpath -gcflags=all=-dwarf=false '-gcflags=...k8s.io/...=-dwarf=false -l'")
+set(lane_table ${CMAKE_CURRENT_BINARY_DIR}/lanes.tsv)
+file(WRITE ${lane_table} "")
+
+# lane(NAME SCHEDULE DESCRIPTION [LABEL]) starts a lane. The schedule is pull-requests or weekly, and the workflow of that name must list the
+# lane. It can also be manual, with the reason in the description.
+function(lane name schedule description)
+  file(APPEND ${lane_table} "${name}\t${schedule}\t${description}\n")
+  if(NOT schedule STREQUAL "pull-requests")
+    list(APPEND ARGN extended)
+  endif()
+  set(lane_labels ${name} ${ARGN} PARENT_SCOPE)
+endfunction()
+
+# lane_test(NAME [ALONE] [PLAIN_GO] [SECONDS estimate] [NEEDS prerequisite...] [LOCKS lock...] COMMAND word...) adds a test to the current lane.
+# scripts/with provides the prerequisites. Tests with servers start first, and the others use the idle CPU time at a low priority.
+# Within each group, tests with a higher estimate start first. PLAIN_GO compiles Go as users do, for published files and benchmarks.
+function(lane_test name)
+  cmake_parse_arguments(PARSE_ARGV 1 test "ALONE;PLAIN_GO" "SECONDS" "NEEDS;LOCKS;COMMAND")
+  if(NOT test_LOCKS MATCHES "servers" AND NOT test_ALONE)
+    set(priority nice -n 15)
+  endif()
+  add_test(NAME ${name} CONFIGURATIONS lanes WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COMMAND_EXPAND_LISTS
+    COMMAND ${priority} ${PROJECT_SOURCE_DIR}/scripts/with ${test_NEEDS} -- ${test_COMMAND})
+  # Short-lived Go programs spend a fifth of their time collecting garbage with the default GOGC.
+  set(environment CGO_ENABLED=0 GOGC=400 PYTHONDONTWRITEBYTECODE=1 PYTHON=${PRAVEGAGEN_PYTHON})
+  set(cost "0${test_SECONDS}")
+  if(NOT test_PLAIN_GO)
+    set(go_flags ${quick_go_flags})
+  endif()
+  if(test_LOCKS MATCHES "servers")
+    # Dozens of servers share the CPUs. With one thread each, they wake each other less often.
+    list(APPEND environment GOMAXPROCS=1)
+    string(APPEND go_flags " -p=2")
+    math(EXPR cost "${cost} + 10000")
+  endif()
+  set_tests_properties(${name} PROPERTIES LABELS "${lane_labels}" RESOURCE_LOCK "${test_LOCKS}" RUN_SERIAL ${test_ALONE} COST ${cost}
+    ENVIRONMENT "${environment}" TIMEOUT 5400 ENVIRONMENT_MODIFICATION "GOFLAGS=string_prepend:${go_flags} ")
+endfunction()
+
+# preset_test(NAME PRESET [ctest option...]) builds another preset and runs its tests.
+function(preset_test name preset)
+  lane_test(${name} SECONDS 400 LOCKS ${preset} COMMAND sh -c "cmake --preset $0 -DPRAVEGAGEN_SEED=${PRAVEGAGEN_SEED} &&
+    cmake --build --preset $0 --parallel 2 && ctest --preset $0 --parallel 2 --no-tests=error \"$@\"" ${preset} ${ARGN})
+endfunction()
+
+# plane_test(NAME SLOT CASES [lane_test option...] [THOROUGH]) runs a list of functions or classes of test_control_plane.py.
+function(plane_test name slot cases)
+  cmake_parse_arguments(PARSE_ARGV 3 test "THOROUGH" "" "")
+  list(TRANSFORM cases PREPEND tests/e2e/control-plane/test_control_plane.py::)
+  lane_test(${name} NEEDS ${plane_needs} ${test_UNPARSED_ARGUMENTS} LOCKS servers-${slot}
+    COMMAND ${python} ${pytest} -s ${cases} $<$<BOOL:${test_THOROUGH}>:--thorough>)
+endfunction()
+
+# node_tests(CASE...) adds the test nodes-CASE for each case of tests/e2e/cluster.
+function(node_tests)
+  if("extended" IN_LIST lane_labels)
+    set(more_needs extended node)
+  endif()
+  foreach(case IN LISTS ARGN)
+    lane_test(nodes-${case} SECONDS 600 NEEDS root ${plane_needs} ${more_needs} LOCKS maven ${all_servers}
+      COMMAND ${python} ${pytest} -s "tests/e2e/cluster/test_real_nodes.py::test_case[${case}]")
+  endforeach()
+endfunction()
+
+# node_lane(NAME DESCRIPTION CASE...) defines a weekly lane of cases on real nodes.
+function(node_lane name description)
+  lane(${name} weekly "Real nodes: ${description}")
+  node_tests(${ARGN})
+endfunction()
+
+# The tests of this lane are defined beside their default forms.
+lane(full-inputs pull-requests "All generated inputs of the default tests, very large inputs, and the installed files")
+
+lane(lint pull-requests "Formatters, linters and type checkers")
+lane_test(linters SECONDS 200 NEEDS lint wasm go node python library LOCKS lint COMMAND scripts/lint)
+lane_test(kubernetes-types NEEDS go COMMAND scripts/generate/kubernetes-types/generate --check)
+
+lane(bindings pull-requests "The Go, Python and JavaScript packages, the WebAssembly modules and the playground")
+lane_test(wasm-build SECONDS 300 NEEDS node LOCKS wasm COMMAND tests/api/bindings.sh wasm)
+lane_test(wasm-current COMMAND sh -c "cmp build/wasm/pravegagen.wasm go/pravegagen.wasm &&
+  cmp build/wasm/pravegagen-cli.wasm bindings/pravegagen-cli.wasm || (echo Run scripts/generate/all, and commit the modules. && false)")
+set_tests_properties(wasm-build PROPERTIES FIXTURES_SETUP wasm)
+set_tests_properties(wasm-current PROPERTIES FIXTURES_REQUIRED wasm)
+lane_test(python SECONDS 90 NEEDS python COMMAND tests/api/bindings.sh python ${tool})
+lane_test(javascript NEEDS node COMMAND tests/api/bindings.sh javascript)
+set(launcher_tests ${PROJECT_SOURCE_DIR}/tests/cli/test_launcher.py ${PROJECT_SOURCE_DIR}/tests/cli/test_command_line.py)
+lane_test(pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindings.sh pip ${tool} ${launcher_tests})
+lane_test(npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool} ${launcher_tests})
+lane_test(go-binding SECONDS 60 NEEDS go library COMMAND go -C bindings/go test -race -vet=off -count=1 .)
+lane_test(go-module SECONDS 100 NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
+lane_test(operator-manifests NEEDS go micromamba COMMAND go -C operator test -vet=off -count=1 .)
+lane_test(site SECONDS 60 NEEDS python node browser COMMAND sh -c "scripts/site && node --test --test-reporter spec bindings/js/playground/")
+
+set(writer ${python} tests/differential/writer/run.py $<TARGET_FILE:writer_roundtrip_driver> --require-go)
+set(pass_through ${python} tests/differential/pass-through/run.py $<TARGET_FILE:pass_through_parity_driver> --require-go)
+set(reader ${python} tests/differential/reader/run.py --reader $<TARGET_FILE:reader_parity>)
+set(servers ${python} tests/differential/servers/run.py --pravegagen ${tool})
+lane(differential pull-requests "Comparisons with Kubernetes' Go libraries, the servers' configuration code and released commits")
+lane_test(writer-roundtrip NEEDS go COMMAND ${writer} --count 500)
+lane_test(quantity-parity NEEDS go COMMAND ${python} tests/differential/quantity/run.py $<TARGET_FILE:quantity_parity_driver> --require-go)
+lane_test(pass-through-parity SECONDS 80 NEEDS go COMMAND ${pass_through} --count 10000)
+lane_test(reader-parity NEEDS go COMMAND ${reader})
+lane_test(pod-security NEEDS go COMMAND ${python} tests/differential/pod-security/run.py ${tool})
+lane_test(zoo-cfg NEEDS servers COMMAND ${python} tests/differential/zoo-cfg/run.py ${tool})
+lane_test(start-scripts NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/start_scripts.py ${tool})
+lane_test(server-parity NEEDS servers LOCKS maven servers-3 COMMAND ${servers} bookie zookeeper pravega-0.13.0 --count 1500)
+lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
+lane_test(released-inputs COMMAND ${python} tests/differential/released.py ${tool})
+
+lane(sanitizers pull-requests "The unit tests, the CLI cases, the executor and the operator's logic under ASan and UBSan")
+preset_test(asan asan -R "^(test_|(cli|fleet|apply|executors|reconcile|drift|simulation)$)" -E "^test_property")
+
+lane(integrations pull-requests "Helm, kustomize, Argo CD, Flux, Prometheus and a browser")
+lane_test(sarif NEEDS python COMMAND python3 tests/integrations/sarif.py ${tool})
+lane_test(pipelines SECONDS 50 NEEDS integrations go micromamba COMMAND ${python} ${pytest} tests/integrations/test_pipelines.py)
+lane_test(bundles SECONDS 150 NEEDS integrations go micromamba COMMAND ${python} tests/integrations/bundles/run.py ${tool})
+lane_test(monitoring SECONDS 70 COMMAND ${python} tests/integrations/monitoring/run.py --pravegagen ${tool})
+lane_test(graph NEEDS browser COMMAND ${python} tests/integrations/graph/run.py ${tool})
+lane_test(plan-page NEEDS node browser COMMAND node --test-reporter spec tests/integrations/graph/plan-page.test.js ${tool})
+
+lane(performance pull-requests "How time and memory grow with the input")
+lane_test(growth ALONE COMMAND ${python} bench/growth 100 ${tool})
+
+set(operator ${python} ${pytest} -s tests/e2e/control-plane/test_operator.py)
+lane(control-plane pull-requests "Plans, the guard, the CRDs, the operator and the manual on a real control plane" e2e)
+plane_test(plan-scripts 1 test_plans SECONDS 140)
+plane_test(killed-scripts 2 test_killed_scripts SECONDS 130)
+plane_test(controllers 2 "test_behaviour;test_adoption" SECONDS 120)
+plane_test(guard 1 test_guard integrations SECONDS 100)
+plane_test(api-server 3 "test_batch;test_definitions" SECONDS 120)
+lane_test(docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
+  COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
+lane_test(operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator}::test_scenarios)
+
+set(gitops ${python} ${pytest} -s tests/e2e/gitops/test_gitops.py)
+lane(real-nodes pull-requests "Real nodes that serve a client, and a short run of Argo CD" e2e)
+node_tests(readme tls load)
+lane_test(argocd SECONDS 150 NEEDS root ${plane_needs} LOCKS ${all_servers} COMMAND "${gitops}::TestGitOps::test_case[argocd-hook-short]")
+
+lane(static-analysis weekly "Clang's static analyzer on the library and the command")
+lane_test(analyzer NEEDS lint wasm go node python library LOCKS lint COMMAND scripts/lint --analyze)
+
+set(seeds ${python} ${pytest} tests/simulation/test_seeds.py)
+lane(simulation-seeds weekly "10,000 seeds of the simulation, and the operator killed after every write")
+lane_test(all-seeds SECONDS 1800 COMMAND ${seeds}::test_library --seeds=1-10000)
+lane_test(all-command-seeds COMMAND ${seeds}::test_apply tests/simulation/test_seeds.py::test_script --seeds=1-100)
+lane_test(all-kills COMMAND ${python} ${pytest} tests/api/reconcile --thorough)
+
+lane(differential-long weekly "The comparisons with more inputs, and those with the upstream operators and BookKeeper's shell")
+lane_test(writer-roundtrip-long NEEDS go COMMAND ${writer} --count 2000)
+lane_test(pass-through-parity-long NEEDS go COMMAND ${pass_through} --count 30000)
+lane_test(reader-parity-long NEEDS go COMMAND ${reader} --count=250000 --seed=2)
+lane_test(server-parity-long NEEDS servers LOCKS maven servers-3 COMMAND ${servers} --count 30000)
+lane_test(all-verdicts COMMAND ${python} tests/cli/verdicts/run.py ${tool})
+lane_test(bookie-shells NEEDS servers micromamba LOCKS maven servers-3 COMMAND ${python} tests/differential/servers/bookie_jobs.py ${tool})
+lane_test(operators NEEDS go COMMAND ${python} tests/differential/operators/run.py ${tool})
+
+lane(sanitizers-long weekly "All default tests under ASan and UBSan")
+preset_test(asan-default asan -LE full-inputs)
+
+lane(sanitizers-full-inputs weekly "The lane full-inputs under ASan and UBSan, and the library's tests under ThreadSanitizer")
+preset_test(asan-full-inputs asan -L full-inputs)
+preset_test(tsan tsan -L "capi|golden|large|unit")
+
+lane(fuzzing weekly "Each fuzz target for two minutes")
+lane_test(fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
+
+lane(coverage weekly "Line and branch coverage of the library")
+preset_test(coverage coverage)
+# Branches that only exceptions take are excluded.
+lane_test(coverage-report NEEDS extended COMMAND gcovr --root . --filter libpravegagen/ --exclude-throw-branches
+  --exclude-unreachable-branches --fail-under-line 92 --fail-under-branch 80 --print-summary build/coverage/libpravegagen)
+set_tests_properties(coverage PROPERTIES FIXTURES_SETUP coverage)
+set_tests_properties(coverage-report PROPERTIES FIXTURES_REQUIRED coverage)
+
+lane(toolchains weekly "Builds with the current clang, Boost and CMake, and with libc++")
+lane_test(toolchains NEEDS micromamba python COMMAND tests/api/toolchains.sh)
+
+lane(packages weekly "The Debian packages, and all generated files")
+lane_test(debian-packages PLAIN_GO NEEDS root extended COMMAND sh -c
+  "\"$@\" tests/api/packages/run.py && \"$@\" tests/api/packages/image.py build/packages/*.deb" sh ${python})
+lane_test(generated-files PLAIN_GO LOCKS wasm COMMAND scripts/generate/all --check ${tool})
+
+lane(release-files weekly "The files of a release")
+lane_test(release-files PLAIN_GO NEEDS root servers COMMAND sh -c "scripts/release && tests/api/packages/release.sh build/dist")
+
+lane(benchmarks weekly "The benchmarks of the library, the packages and the operator")
+lane_test(benchmarks ALONE COMMAND ${python} bench/run)
+lane_test(growth-long ALONE COMMAND ${python} bench/growth 1000 ${tool})
+lane_test(launcher-benchmarks ALONE NEEDS python node COMMAND bench/launchers ${tool})
+lane_test(go-benchmarks ALONE PLAIN_GO NEEDS go library COMMAND tests/api/go-module/run.sh ${tool} --bench)
+lane_test(operator-scale ALONE PLAIN_GO NEEDS ${plane_needs} COMMAND ${operator}::test_benchmark)
+
+lane(control-plane-long weekly "The slow forms of the lane control-plane, random inputs, and injected faults that its checks must detect")
+plane_test(plan-scripts-long 1 test_plans THOROUGH)
+plane_test(random-stacks 1 test_random_stacks)
+plane_test(killed-scripts-long 2 test_killed_scripts THOROUGH)
+plane_test(control-plane-faults 2 test_checks_detect_faults)
+plane_test(api-server-long 3 "test_batch;test_definitions" THOROUGH)
+
+lane(control-plane-scenarios weekly "Interference, shared namespaces, existing volumes and a killed apply on a real control plane")
+plane_test(interference 1 TestInterference)
+plane_test(shared-namespace 2 TestOwnership node)
+plane_test(existing-volumes 3 TestExistingVolumes)
+plane_test(killed-apply 3 test_killed_apply integrations)
+
+lane(operator-scenarios weekly "Every scenario of the operator, with and without kills")
+lane_test(operator-scenarios NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator}::test_scenarios --thorough)
+
+lane(gitops weekly "The controllers of Argo CD and Flux")
+lane_test(gitops NEEDS root ${plane_needs} LOCKS ${all_servers} COMMAND ${gitops})
+
+node_lane(tutorials "the README and the tutorial" laptop tutorial production)
+node_lane(install-tools "kustomize, Helm and a service mesh" kustomize helm helm-releases mesh mesh-apache)
+node_lane(gallery-basics "examples/gallery" gallery-development gallery-argo-cd gallery-monitoring gallery-existing-zookeeper)
+node_lane(gallery-placement "examples/gallery" gallery-three-zones gallery-scheduling gallery-many-disks gallery-busy)
+node_lane(gallery-security "examples/gallery" gallery-users gallery-tls gallery-plugins gallery-service-accounts)
+node_lane(gallery-network "examples/gallery" gallery-closed-network gallery-node-ports gallery-nfs gallery-hdfs)
+node_lane(gallery-clouds "examples/gallery" gallery-amazon gallery-azure gallery-google)
+node_lane(server-scenarios "the scenarios of Pravega and BookKeeper" servers)
+node_lane(ensemble-scenarios "the scenarios of ZooKeeper, and the faults that the scenarios must detect" ensembles broken-manifests)
+node_lane(zookeeper "ZooKeeper on its own" standalone-zookeeper smaller without-size-job impatient empty-zone operator-solr-hardened
+  operator-solr-operator)
+node_lane(credentials "users, certificates and tokens" secrets renewal token-plugin)
+node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies)
+node_lane(failures "lost nodes and full volumes" power waiting full-journal full-journals full-ledgers)
+node_lane(lost-data "lost volumes and metadata" replace unknown-data unknown-data-4.14 known-data-tls)
+node_lane(sustained-load "sustained writes" load-laptop load-replicated load-memory)
+node_lane(default-load "sustained writes with the defaults, and write pauses during restarts" load-defaults restart-pause)
+node_lane(quiet-alerts "no alert fires in normal operation" health)
+node_lane(firing-alerts "each alert fires for its fault" alerts)
+node_lane(updates "clusters that released commits or the upstream operators created" update update-69744f7 update-06c057b4 operators)
+node_lane(upgrades "server upgrades and an interrupted apply" upgrades apply)
+node_lane(migrations "fewer servers, other volumes and zones, and expiring certificates" fewer other-volumes zone certificate-alerts)
+node_lane(decommissions "bookies are removed" decommission decommission-4.14)
+node_lane(interruptions "a reverted scale-down, and a teardown" interrupted-scale-down anew uninstall)
+node_lane(backups "backup and restore" restore restore-operator)
+node_lane(operator-nodes "the operator" operator operator-small)
+node_lane(adoption "the operator adopts a cluster, and Argo CD runs the hook" operator-adoption argocd-hook)
+node_lane(autoscaling "autoscalers" autoscale-stores autoscale-bookies)
+node_lane(shipped-images "the image pravega-java17" image-switch shipped-laptop shipped-tls shipped-users shipped-token-plugin shipped-load)
+node_lane(shipped-storage "the image pravega-java17 with object stores and outside clients" shipped-amazon shipped-azure shipped-google
+  shipped-hdfs shipped-clients)
+
+lane(throughput manual "Real nodes: the throughput benchmark. It needs 19 GiB of memory and 40 GB of disk, which exceeds a hosted runner.")
+node_tests(throughput)

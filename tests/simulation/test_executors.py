@@ -1,0 +1,317 @@
+"""Runs directed scenarios through every executor, with the invariants in force."""
+
+import unittest
+from unittest import mock
+
+import events
+import pytest
+from cluster import ApiError
+from cluster.kubectl import Kubectl
+from cluster.objects import PVC, has_condition, merged
+from cluster.resources import BK, PV, ZK, resource
+from scenarios import (
+    BOOKKEEPER,
+    CONFIGURE_ZOOKEEPER,
+    HARDENED,
+    LARGE_ZOOKEEPER,
+    NO_CHANGE,
+    ONE_NODE,
+    UPSTREAM_BOOKKEEPER,
+    ZOOKEEPER,
+    Change,
+    Deployment,
+    restart,
+    scale,
+    upgrade,
+    volume,
+)
+from simulation import converge, create_world, format_trace, world_of_seed
+from world import Event
+
+pytestmark = pytest.mark.usefixtures("driver")
+STORES = "pravega-pravega-segment-store"
+
+
+def scaling(name, replicas):
+    return lambda world, _: events.scale_to(world, name, replicas)
+
+
+def crash(name):
+    return lambda world, _: world.cluster.fail_pod(name, 400) or f"Pod/{name} crashes"
+
+
+class Scenarios:
+    """The scenarios that all executors share."""
+
+    def start(self, deployment, change, *pending):
+        self.world = create_world(self.driver, deployment, change, *pending)
+        self.cluster = self.world.cluster
+
+    def finish(self):
+        try:
+            self.assertEqual((converge(self.world), self.world.pending), ("done", []))
+        except AssertionError as error:
+            error.add_note(format_trace(self.world))
+            raise
+
+    def assert_blocked(self, pattern):
+        outcome = self.driver.run(self.world)
+        self.assertEqual(outcome.state, "blocked", format_trace(self.world))
+        self.assertRegex(outcome.message, pattern)
+
+    def writes(self, text):
+        return [line for line in self.world.writes if text in line]
+
+    def test_terminating_pod_delays_a_rollout(self):
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+        self.cluster.patch("Pod", "zk-0", {"metadata": {"finalizers": ["example.com/slow"]}})
+        self.cluster.delete("Pod", "zk-0")
+        self.assert_blocked("zk-0")
+        self.assertEqual(self.writes("template"), [])
+
+    def test_foreign_finalizers_are_kept(self):
+        keys = ("Service", "zk-client"), ("ConfigMap", "zk-configmap")
+        for change in (NO_CHANGE, CONFIGURE_ZOOKEEPER):
+            self.start(ZOOKEEPER, change)
+            for key in keys:
+                self.cluster.patch(*key, {"metadata": {"finalizers": ["gke.networking.io/l4-ilb-v2"]}})
+            # The additional key makes kubectl replace the object.
+            self.cluster.patch(*keys[1], {"data": {"extra": "value"}} if change.patch else {})
+            self.finish()
+            self.assertEqual([self.cluster.get(*key)["metadata"].get("finalizers") for key in keys], [["gke.networking.io/l4-ilb-v2"]] * 2)
+            self.assertEqual(self.writes("Service/"), [])
+
+    def test_config_map_that_is_deleted_during_a_wait_is_restored(self):
+        def delete(world, _):
+            world.cluster.delete("ConfigMap", "zk-configmap")
+            return "someone deletes the ConfigMap"
+
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER, Event(delete, "template", moments=1))
+        self.finish()
+
+    def test_repeated_manual_scaling_is_not_tolerated(self):
+        self.start(ZOOKEEPER, NO_CHANGE, Event(scaling("zk", 0), "replicas=3", moments=1))
+        events.scale_to(self.world, "zk", 0)
+        self.cluster.settle()
+        self.finish()
+
+    def test_job_without_a_pod_is_reported(self):
+        self.start(ZOOKEEPER, scale(ZK, 5))
+        self.cluster.rejected_pods = {obj["metadata"]["name"] for obj in self.driver.render(self.world.input) if obj["kind"] == "Job"}
+        self.assert_blocked("no (running )?pod")
+
+    def test_lasting_write_failure_is_reported(self):
+        def admit(obj):
+            if obj["kind"] == "Service":
+                raise ApiError(403, "exceeded quota")
+            return obj
+
+        self.start(ZOOKEEPER, NO_CHANGE)
+        self.cluster.delete("Service", "zk-client")
+        self.cluster.admit = admit
+        self.assert_blocked("exceeded quota")
+
+    def test_reverted_zookeeper_scale_down_restores_the_stored_size(self):
+        for pattern, moments in (("apply Job/zk-size-3", 3), ("replicas=3", 1)):
+            self.start(LARGE_ZOOKEEPER, scale(ZK, 3), Event(events.revert, pattern, moments=moments))
+            self.finish()
+            self.assertEqual(self.cluster.ensembles["zk"].stored_size, 5)
+
+    def test_rejected_replacement_keeps_the_stateful_set(self):
+        # The field resembles no known field, so only the API server rejects it.
+        self.start(ZOOKEEPER, Change("add an unknown field", {ZK: {"persistence": {"spec": volume("20Gi", futureOption="fast")}}}))
+        self.assert_blocked("futureOption")
+        self.assertEqual(self.writes("StatefulSet/"), [])
+
+    def test_started_restart_is_not_repeated(self):
+        self.start(HARDENED, NO_CHANGE)
+        self.cluster.patch("Deployment", f"{PV[1]}-pravega-controller", {"metadata": {"annotations": {"pravegagen.io/restart": "started"}}})
+        self.finish()
+        self.assertEqual(self.writes("template"), [])
+
+    def test_old_anti_affinity_is_removed_before_a_scale_up(self):
+        specs = merged(HARDENED.specs, {ZK: {"replicas": 1}, PV: {"pravega": {"controllerReplicas": 1, "segmentStoreReplicas": 1}}})
+        self.start(Deployment("five nodes", specs, ("nodes=5",), nodes=5), scale(BK, 7))
+        self.finish()
+        self.assertLess(*(self.world.writes.index(self.writes(text)[0]) for text in ("bk-bookie template", "replicas=7")))
+
+    def start_autoscaled(self, pravega):
+        specs = merged(HARDENED.specs, {PV: {"pravega": {"segmentStoreReplicas": None}}})
+        self.start(Deployment("autoscaled", specs, ("autoscaling.segmentStore={min: 2, max: 8}",)), Change("change", {PV: {"pravega": pravega}}))
+        events.scale_to(self.world, STORES, 4)
+        self.cluster.settle()
+
+    def test_recreation_keeps_the_count_of_an_autoscaler(self):
+        self.start_autoscaled({"segmentStoreHeadlessSvcNameSuffix": "renamed"})
+        self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+        spec = self.cluster.get("StatefulSet", STORES)["spec"]
+        self.assertEqual((spec["replicas"], spec["serviceName"]), (4, "pravega-renamed"))
+
+    def test_rollout_waits_for_autoscaled_pods(self):
+        self.start_autoscaled({"segmentStorePodAnnotations": {"a": "b"}})
+        self.cluster.fail_pod(f"{STORES}-2")
+        self.assertIn(f"{STORES}-2", self.driver.run(self.world).message)
+        self.assertEqual(self.writes("template"), [])
+
+    def test_orphaned_pods_are_not_replaced_while_one_is_missing(self):
+        self.start(HARDENED, upgrade(BK, "4.17.3"))
+        self.cluster.delete("StatefulSet", "bk-bookie", "Orphan")
+        self.cluster.settle()
+        self.cluster.lose_pod("bk-bookie-0")
+        uid = self.cluster.get("Pod", "bk-bookie-4").uid
+        self.assertEqual((self.driver.run(self.world).state, self.cluster.get("Pod", "bk-bookie-4").uid), ("blocked", uid))
+        self.cluster.rejected_pods.clear()
+        self.cluster.settle()
+        self.finish()
+
+    def test_stopped_members_start_before_the_size_is_stored(self):
+        self.start(ZOOKEEPER, NO_CHANGE)
+        events.scale_to(self.world, "zk", 1)
+        self.finish()
+        self.assertLess(*(self.world.writes.index(self.writes(text)[0]) for text in ("replicas=3", "apply Job")))
+
+
+class ClientScenarios(Scenarios):
+    """The scenarios that need options or deployments which the operator does not have."""
+
+    def test_upgrade_waits_for_a_pod_that_fails_meanwhile(self):
+        self.start(UPSTREAM_BOOKKEEPER, upgrade(BK, "0.13.0"), Event(crash("bk-bookie-0"), "delete Pod/bk-bookie-4"))
+        self.finish()
+
+    def test_restart_begins_with_the_unready_pod(self):
+        for uses_variable in (False, True) if self.executor in ("apply", "script") else (False,):
+            self.start(ZOOKEEPER, restart("zookeeper"))
+            self.cluster.fail_pod("zk-0")
+            self.world.environment, self.world.input.accept = ({"MISSING_PODS": "accepted"}, ()) if uses_variable else ({}, ("missing-pods",))
+            self.finish()
+            self.assertEqual(self.writes("Pod/"), [f"delete Pod/zk-{i}" for i in (0, 2, 1)])
+
+    def test_owner_references_of_the_operator_are_kept(self):
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+        owner = self.cluster.store(resource(ZK))
+        owners = [{"apiVersion": owner["apiVersion"], "kind": ZK[0], "name": ZK[1], "uid": owner.uid, "controller": True}]
+        self.cluster.patch("StatefulSet", "zk", {"metadata": {"ownerReferences": owners}})
+        self.driver.run(self.world)
+        self.assertEqual(self.cluster.get("StatefulSet", "zk")["metadata"].get("ownerReferences"), owners)
+
+    def test_new_selector_skips_a_missing_pod(self):
+        self.start(ZOOKEEPER, NO_CHANGE, Event(lambda world, _: world.cluster.rejected_pods.clear(), "apply StatefulSet/zk"))
+        self.cluster.commit(merged(self.cluster.get("StatefulSet", "zk"), {"spec": {"selector": {"matchLabels": {"kind": "ZookeeperMember"}}}}))
+        self.cluster.lose_pod("zk-1")
+        self.cluster.settle()
+        self.world.input.accept = ("missing-pods",)
+        self.finish()
+
+    def test_bookie_returns_during_its_removal(self):
+        for pattern in ("apply Job/bk-bookie-4-decommission", "apply Job/bk-bookie-copies", f"delete {PVC}/journal"):
+            with self.subTest(pattern):
+                self.start(BOOKKEEPER, scale(BK, 4), Event(scaling("bk-bookie", 5), pattern))
+                self.finish()
+                self.assertEqual([name for name in self.cluster.uids(PVC) if name.endswith("-4")], [])
+
+    def test_bookies_that_are_added_during_a_drain_are_drained_too(self):
+        self.start(BOOKKEEPER, scale(BK, 4), Event(scaling("bk-bookie", 6), "apply Job/bk-bookie-4-drain"))
+        self.finish()
+        self.assertIn("bk-bookie-5-drain", self.cluster.completed_jobs)
+
+    def test_reverted_scale_down_keeps_the_bookie(self):
+        for job in ("drain", "decommission"):
+            with self.subTest(job):
+                self.start(BOOKKEEPER, scale(BK, 4), Event(events.revert, f"apply Job/bk-bookie-4-{job}", moments=1))
+                self.finish()
+                self.assertEqual(self.writes(f"delete {PVC}"), [])
+
+    def test_impossible_decommission_can_be_abandoned(self):
+        self.start(BOOKKEEPER, scale(BK, 3))
+        events.scale_to(self.world, "bk-bookie", 3)
+        self.cluster.settle()
+        self.assert_blocked("Job/bk-bookie-4-decommission")
+        self.world.input = self.world.old_input
+        self.finish()
+        self.assertEqual(self.writes(f"delete {PVC}"), [])
+
+    def test_bookie_with_the_only_replica_is_drained_after_the_point_of_no_return(self):
+        def add_ledger(world, _):
+            world.cluster.bookkeeper.ledgers.add(frozenset(world.cluster.bookkeeper.ids_of("bk-bookie-4")))
+            return "bk-bookie-4 runs briefly and receives the only replica of a ledger"
+
+        self.start(BOOKKEEPER, scale(BK, 4), Event(add_ledger, "pravegagen.io/decommissioned"))
+        self.assert_blocked("Job/bk-bookie-4-retire")
+        self.world.input = self.world.old_input
+        self.finish()
+        self.assertEqual(len(self.writes(f"delete {PVC}")), 3)
+
+    def test_scale_down_precedes_required_anti_affinity(self):
+        self.start(ONE_NODE, scale(BK, 1))
+        self.finish()
+
+
+class KubectlScenarios(ClientScenarios):
+    def test_deletion_works_without_raw_requests(self):
+        def run_behind_proxy(kubectl, command, run=Kubectl.run):
+            if command.verb != "delete" or "raw" not in command.flags:
+                return run(kubectl, command)
+            rejected.append(command)
+            return 1, "", "Error from server (NotFound): the server could not find the requested resource\n"
+
+        rejected = []
+        self.start(LARGE_ZOOKEEPER, scale(ZK, 3))
+        with mock.patch.object(Kubectl, "run", run_behind_proxy):
+            self.finish()
+        self.assertTrue(rejected)
+        self.assertEqual(len(self.cluster.all(PVC)), 3)
+
+
+class NextTest(ClientScenarios, unittest.TestCase):
+    executor = "next"
+
+    def test_seeds_with_rare_sequences(self):
+        for seed in (110, 141, 270, 283, 285, 362, 402, 544, 756, 900, 1069, 1140, 1295, 1381, 1422, 1459, 1488, 1609, 1669,
+                     2843, 3112, 4656, 4657, 4813, 4851, 4868, 4998, 5582, 5968, 6129, 7890, 7913, 8325, 8998, 9507, 9580, 9763):
+            with self.subTest(seed):
+                expected = "someone stopped the only bookies that store a ledger" if seed == 5968 else "done"
+                self.assertEqual(converge(world_of_seed(self.driver if seed % 8 else self.executors["reconcile"], seed)), expected)
+
+    def test_unknown_operation_in_the_progress_is_not_skipped(self):
+        def rename_operation(world, _):
+            self.assertIn('"operation":"restart"', world.memory["progress"])
+            world.memory["progress"] = world.memory["progress"].replace('"operation":"restart"', '"operation":"evict"')
+
+        self.start(ZOOKEEPER, restart("zookeeper"), Event(rename_operation, "delete Pod/zk-2", moments=1))
+        self.finish()
+        self.assertEqual(self.writes("Pod/"), [f"delete Pod/zk-{i}" for i in (2, 1, 0)])
+
+
+class ReconcileTest(Scenarios, unittest.TestCase):
+    executor = "reconcile"
+
+    def assert_blocked(self, pattern):
+        super().assert_blocked(pattern)
+        self.assertTrue(has_condition(self.cluster.get(*ZK), "Stalled"))
+
+
+class ApplyTest(KubectlScenarios, unittest.TestCase):
+    executor = "apply"
+
+    def test_failed_create_event_ends_the_wait_early(self):
+        def reject_pod(world, _):
+            job = world.cluster.get("Job", world.last_written)
+            world.cluster.rejected_pods.add(job.name)
+            world.cluster.store({"apiVersion": "v1", "kind": "Event", "metadata": {"name": "event", "namespace": "default"},
+                                 "reason": "FailedCreate", "message": "exceeded quota", "involvedObject": {"uid": job.uid}})
+
+        self.start(ZOOKEEPER, scale(ZK, 5), Event(reject_pod, "apply Job/"))
+        self.assert_blocked("FailedCreate: exceeded quota")
+        self.assertLess(self.cluster.seconds, 1800)
+
+    def test_dry_run_prints_the_plan_and_writes_nothing(self):
+        self.start(BOOKKEEPER, scale(BK, 4))
+        for flags in ([], ["--yes"]):
+            with self.driver.connect(self.world) as gateway:
+                code, output, errors = self.driver.command(gateway, self.world.input, "apply", "--dry-run", *flags)
+            self.assertEqual((code, [command.line for command in gateway.kubectl.commands if command.is_write]), (0, []), errors)
+            self.assertIn("Job/bk-bookie-4-drain", output)
+
+
+class ScriptTest(KubectlScenarios, unittest.TestCase):
+    executor = "script"
