@@ -2,7 +2,7 @@
 
 The fixtures import the package `cluster` only when they run, because the real-node tests have a module with the same name.
 """
-import itertools
+import collections
 import os
 import pathlib
 
@@ -43,13 +43,20 @@ def pytest_report_header(config):
     return f"seed: {config.getoption('seed')}, with {'a quarter' if config.getoption('sample') else 'all'} of the generated inputs"
 
 
+def sampling_group(item):
+    """Returns the function or class whose cases are sampled together, or None if the case always runs."""
+    if item.get_closest_marker("sampled") and not (item.cls and item.originalname in vars(item.cls)):
+        return item.cls or item.function
+    return None
+
+
 def pytest_collection_modifyitems(config, items):
-    kept = []
-    for _, group in itertools.groupby(items, lambda item: item.nodeid.partition("[")[0]):
-        cases = list(group)
-        kept += share(config, cases) if cases[0].get_closest_marker("sampled") else cases
-    config.hook.pytest_deselected(items=list(set(items) - set(kept)))
-    items[:] = kept
+    groups = collections.defaultdict(list)
+    for item in items:
+        groups[sampling_group(item)].append(item)
+    kept = {item for group, cases in groups.items() for item in (share(config, cases) if group else cases)}
+    config.hook.pytest_deselected(items=[item for item in items if item not in kept])
+    items[:] = [item for item in items if item in kept]
 
 
 @pytest.fixture(scope="session")

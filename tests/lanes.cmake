@@ -117,7 +117,7 @@ lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
 lane_test(released-inputs COMMAND ${python} tests/differential/released.py ${tool})
 
 lane(sanitizers pull-requests "The unit tests, the CLI cases, the executor and the operator's logic under ASan and UBSan")
-preset_test(asan asan -R "^(test_|(cli|fleet|apply|executors|reconcile|drift|simulation)$)" -E "^test_property")
+preset_test(asan asan -R "^(test_|(cli|fleet|apply|executors-full|reconcile|drift|simulation)$)" -E "^test_property")
 
 lane(integrations pull-requests "Helm, kustomize, Argo CD, Flux, Prometheus and a browser")
 lane_test(sarif NEEDS python COMMAND python3 tests/integrations/sarif.py ${tool})

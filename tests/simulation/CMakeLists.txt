@@ -1,6 +1,6 @@
 # The first seeds, and the directed scenarios. The lane simulation-seeds runs more seeds.
 pravegagen_pytest(simulation property test_seeds.py SAMPLED)
-pravegagen_pytest(executors cli test_executors.py)
+pravegagen_pytest(executors cli test_executors.py SAMPLED)
 pravegagen_pytest(script-options cli test_script_options.py)
-pravegagen_pytest(ownership cli test_ownership.py)
-pravegagen_pytest(retained-volumes cli test_retained_volumes.py)
+pravegagen_pytest(ownership cli test_ownership.py SAMPLED)
+pravegagen_pytest(retained-volumes cli test_retained_volumes.py SAMPLED)

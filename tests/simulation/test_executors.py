@@ -290,6 +290,7 @@ class ReconcileTest(Scenarios, unittest.TestCase):
         self.assertTrue(has_condition(self.cluster.get(*ZK), "Stalled"))
 
 
+@pytest.mark.sampled
 class ApplyTest(KubectlScenarios, unittest.TestCase):
     executor = "apply"
 
@@ -313,5 +314,6 @@ class ApplyTest(KubectlScenarios, unittest.TestCase):
             self.assertIn("Job/bk-bookie-4-drain", output)
 
 
+@pytest.mark.sampled
 class ScriptTest(KubectlScenarios, unittest.TestCase):
     executor = "script"

@@ -214,6 +214,7 @@ class ReconcileTest(LibraryScenarios, unittest.TestCase):
     executor = "reconcile"
 
 
+@pytest.mark.sampled
 class ApplyTest(PlannerScenarios, unittest.TestCase):
     executor = "apply"
 
@@ -249,5 +250,6 @@ class ApplyTest(PlannerScenarios, unittest.TestCase):
         self.assertEqual(self.changes(), ["delete NetworkPolicy/zk"])
 
 
+@pytest.mark.sampled
 class ScriptTest(Scenarios, unittest.TestCase):
     executor = "script"

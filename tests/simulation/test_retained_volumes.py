@@ -359,10 +359,12 @@ class ReconcileTest(NextTest):
         self.assertEqual(self.plan({})["findings"], [])
 
 
+@pytest.mark.sampled
 class ApplyTest(ReconcileTest):
     executor = "apply"
 
 
+@pytest.mark.sampled
 class ScriptTest(NextTest):
     executor = "script"
 

@@ -107,6 +107,7 @@ class Formats:
         self.job("copies", 1, "cannot parse", underreplicated=self.recorded["under-replicated"].replace("Missing", "Absent"))
 
 
+@pytest.mark.sampled
 class Version414(Formats, JobTest):
     recorded = recording("4.14.1")
 
@@ -120,6 +121,7 @@ class Version417(Formats, JobTest):
     pass
 
 
+@pytest.mark.sampled
 class Version418(Formats, JobTest):
     recorded = recording("4.18.0")
 
