@@ -96,9 +96,13 @@ if(sources)
   set_tests_properties(test_property PROPERTIES ENVIRONMENT
     "RC_PARAMS=seed=${PRAVEGAGEN_SEED} max_success=100;SAMPLE_SEED=${PRAVEGAGEN_SEED}")
   # Sanitizers make these tests many times slower.
+  set(draws 400)
+  if(PRAVEGAGEN_SANITIZE)
+    set(draws 100)
+  endif()
   add_test(NAME test_property-full COMMAND test_property)
   set_tests_properties(test_property-full PROPERTIES LABELS full-inputs TIMEOUT 1800
-    ENVIRONMENT "RC_PARAMS=seed=${PRAVEGAGEN_SEED} max_success=$<IF:$<BOOL:${PRAVEGAGEN_SANITIZE}>,100,400>")
+    ENVIRONMENT "RC_PARAMS=seed=${PRAVEGAGEN_SEED} max_success=${draws}")
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS golden/*.cc)
