@@ -22,12 +22,11 @@ def remove_budgets(objects):
 
 
 def scatter_nothing(objects):
-    """A preference over hosts in place of the binding spread, and bookies kept in one zone."""
+    """The segment stores must share a node, and the bookies a zone."""
     store = workloads(objects, "segment-store")[0]["spec"]["template"]["spec"]
     term = {"labelSelector": store["topologySpreadConstraints"][0]["labelSelector"],
             "topologyKey": "kubernetes.io/hostname"}
-    store["affinity"] = {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
-        {"weight": 100, "podAffinityTerm": term}]}}
+    store["affinity"] = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
     del store["topologySpreadConstraints"]
     bookie = workloads(objects, "bookie")[0]["spec"]["template"]["spec"]
     del bookie["affinity"], bookie["topologySpreadConstraints"]
