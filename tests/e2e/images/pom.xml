@@ -142,6 +142,10 @@
       <properties>
         <pravega.version>0.10.0</pravega.version>
       </properties>
+      <!-- Pravega's build forces this version. Maven would choose 3.5.3-beta, which never resolves a server's name again. -->
+      <dependencies>
+        <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.5.9</version></dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>pravega-0.11</id>
