@@ -56,6 +56,7 @@ nav:
       - Applying changes: day-two.md
       - Upgrades and rollback: upgrades.md
       - Scaling and replacing servers: scaling.md
+      - Node failures and maintenance: maintenance.md
       - Sharing a namespace: ownership.md
       - Backup, restore and uninstalling: backup.md
       - Monitoring and alerts: monitoring.md

@@ -2,7 +2,7 @@
 # Omitted fields have defaults. Run `pravegagen default examples/quickstart.yaml` to see them.
 
 # ZooKeeper stores the metadata of BookKeeper and Pravega. To use an existing ensemble (version 3.5 or later), remove
-# this document and set both zookeeperUri fields below to its address.
+# this document and set spec.zookeeperUri of the other two to its address.
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata:
@@ -23,7 +23,6 @@ metadata:
   name: bookkeeper
   namespace: streams
 spec:
-  zookeeperUri: zookeeper-client:2181   # the client Service of the ZookeeperCluster above
   replicas: 4                    # each entry has 3 replicas; with a fourth bookie, writes continue if one fails
   resources:
     requests: {cpu: "1", memory: 4Gi}
@@ -49,7 +48,6 @@ metadata:
   namespace: streams
 spec:
   version: 0.13.0
-  zookeeperUri: zookeeper-client:2181
   bookkeeperUri: bookkeeper-bookie-headless:3181
   pravega:
     controllerReplicas: 2

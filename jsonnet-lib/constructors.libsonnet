@@ -371,6 +371,8 @@
     withMetricsPort(value):: { spec+: { pravega+: { metrics+: { port: value } } } },
     // Prefix for metric names.
     withMetricsPrefix(value):: { spec+: { pravega+: { metrics+: { prefix: value } } } },
+    // Moves the segment containers of a segment store to the other ones before it stops, which shortens the pause for clients.
+    withSegmentStoreHandover(value):: { spec+: { pravega+: { segmentStoreHandover: value } } },
     // Overrides for the controller pod template, applied as a strategic merge patch; these values take precedence.
     withControllerPodTemplate(value):: { spec+: { pravega+: { controllerPodTemplate: value } } },
     withControllerPodTemplateMixin(value):: { spec+: { pravega+: { controllerPodTemplate+: value } } },

@@ -46,4 +46,4 @@ spec:
       controller.retention.bucket.count: "8"
       bookkeeper.ensemble.size: "3"
       bookkeeper.write.quorum.size: "3"
-      bookkeeper.ack.quorum.size: "2"
+      bookkeeper.ack.quorum.size: "3"

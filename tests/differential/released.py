@@ -2,7 +2,7 @@
 
 Renders every golden, parity and bug-report input that a released commit accepted. The output must contain every workload and custom
 resource that the release recorded. Only the inputs in REJECTED may be rejected, with codes that docs/upgrades.md lists in its section on
-upgrading from that commit. Then replays the CLI cases of the latest release (released_cli.py). Needs the git history.
+upgrading from that commit. Then replays the CLI cases of the releases since 06c057b4 (released_cli.py). Needs the git history.
 """
 import io
 import json
@@ -16,7 +16,7 @@ import tempfile
 import released_cli
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASES = ("69744f7", "eb6d549", "06c057b4")  # Oldest first.
+RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1")  # Oldest first.
 # The keys are the name of the directory and the command line.
 REJECTED = {
     "custom-storage: render --mode=hardened input.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
@@ -89,8 +89,8 @@ def main():
                     print(f"{release} {case.relative_to(directory)}: {' '.join(words)}: {problem}")
                 else:
                     passed += 1
-            if release == RELEASES[-1]:
-                for name, problems in released_cli.replay(tool, pathlib.Path(directory, "tests/cli/cases")):
+            if release in released_cli.CORRECTIONS:
+                for name, problems in released_cli.replay(tool, pathlib.Path(directory, "tests/cli/cases"), release):
                     passed += not problems
                     failed += bool(problems)
                     for problem in problems:

@@ -5,16 +5,19 @@ import pathlib
 import re
 
 CLI_TESTS = pathlib.Path(__file__).resolve().parents[1] / "cli"
-# Maps the name of a case to its intended differences, exactly as the test prints them. Give each entry a comment with the reason.
+# For each release, maps the name of a case to its intended differences, exactly as the test prints them. Give each entry a comment with the reason.
 CORRECTIONS = {
-    # `status` exits with 5 while too few bookies are writable. The case passes that code to jq, which fails and ends the case early.
-    "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
-    # This is the exit code of grep: scripts now call functions, so no line starts with "kubectl".
-    "plan-live-namespace": ["exit code 0 is now 1"],
-    # This is the exit code of grep: a plan no longer deletes objects that only have a copied label, and the case has no others.
-    "plan-references": ["exit code 0 is now 1"],
-    # The stub becomes ready after eight calls. It gets there sooner, because `status` now also reads the context.
-    "status-kubectl": ["printed exit codes [1 5 3 1 1 2 2 2] are now [1 5 3 2 2 2]"],
+    "06c057b4": {
+        # `status` exits with 5 while too few bookies are writable. The case passes that code to jq, which fails and ends the case early.
+        "status-data-health": ["exit code 0 is now 4", "JSON key .command is missing", "JSON key .when is missing"],
+        # This is the exit code of grep: scripts now call functions, so no line starts with "kubectl".
+        "plan-live-namespace": ["exit code 0 is now 1"],
+        # This is the exit code of grep: a plan no longer deletes objects that only have a copied label, and the case has no others.
+        "plan-references": ["exit code 0 is now 1"],
+        # The stub becomes ready after eight calls. It gets there sooner, because `status` now also reads the context.
+        "status-kubectl": ["printed exit codes [1 5 3 1 1 2 2 2] are now [1 5 3 2 2 2]"],
+    },
+    "51a3a2b1": {},
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {
@@ -77,18 +80,18 @@ def differences(script, released, current):
             yield "jq prints null for a key that had a value"
 
 
-def replay(tool, cases):
+def replay(tool, cases, release):
     """Yields the name and the problems of each case. Unchanged cases are skipped, because the test `cli` runs them."""
     cli = load_runner()
     runner = cli.Runner(tool)
     for path in sorted(cases.glob("*.case")):
         successor = CLI_TESTS / "cases" / path.name
         is_unchanged = successor.exists() and successor.read_bytes() == path.read_bytes()
-        if path.stem in OUTDATED_STUBS or (is_unchanged and path.stem not in CORRECTIONS):
+        if (release == "06c057b4" and path.stem in OUTDATED_STUBS) or (is_unchanged and path.stem not in CORRECTIONS[release]):
             continue
         _, sections = cli.parse(path.read_text(encoding="utf-8"))
         current = runner.run(sections)
         found = set(differences(cli.body_of(sections, "run"), cli.wanted(sections), current))
         found |= {f"pravegagen crashed with exit code {code}" for code in current[cli.CODES].split() if int(code) >= 70}
-        listed = set(CORRECTIONS.get(path.stem, ()))
+        listed = set(CORRECTIONS[release].get(path.stem, ()))
         yield path.stem, sorted(found - listed) + [f"this correction is obsolete: {text}" for text in sorted(listed - found)]

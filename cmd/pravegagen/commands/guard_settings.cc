@@ -76,9 +76,15 @@ constexpr std::string_view kConfigRules = R"yaml(      ]
       variables.settings.filter(row, row[0] == variables.component).map(row, [row[3].find('[^ ]*$')] + variables.assignments
       .map(pairs, (row[3].split(' ').map(name, pairs.filter(pair, pair[0] == name).map(pair, string(pair[1])))
       .filter(found, size(found) > 0) + [[string(row[1])]])[0]).map(found, found[size(found) - 1].find(row[2]))).filter(c, c[1] != c[2])
+  # The client Service, the headless Service and the members of one ZookeeperCluster are the same ensemble.
+  - name: ensembles
+    expression: >-
+      [oldObject.data, object.?data.orValue({})].map(d, string(d[?'ZK_URL'].orValue('')).find('^[^:,;]*').split('.')).map(labels,
+      size(labels) > 1 && labels[1].endsWith('-headless') ? labels[1] : labels[0]).map(name, (name + '.').replace('-headless.', '-client.'))
   - name: rejected
     expression: >-
-      variables.changes.filter(c, c[0] != 'CLUSTER_SIZE' && !(c[0] == 'BK_ledgerDirectories' && c[2].startsWith(c[1] + ',')) &&
+      variables.changes.filter(c, c[0] != 'CLUSTER_SIZE' && !(c[0] == 'ZK_URL' && variables.ensembles[0] == variables.ensembles[1]) &&
+      !(c[0] == 'BK_ledgerDirectories' && c[2].startsWith(c[1] + ',')) &&
       !(c[0] == 'BK_ledgerStorageClass' && !(c[1] + c[2]).contains('.DbLedgerStorage'))).map(c, string(c[0]).replace('-D', ''))
   validations:
   - expression: size(variables.rejected) == 0

@@ -188,7 +188,7 @@ data:
   BK_useHostNameAsBookieID: "true"
   BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
-  ZK_URL: zk-client:2181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
 kind: ConfigMap
 metadata:
   labels:
@@ -527,6 +527,7 @@ spec:
           failureThreshold: 3
           initialDelaySeconds: 60
           periodSeconds: 10
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -562,6 +563,13 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          exec:
+            command:
+            - zookeeperLive.sh
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data
@@ -763,9 +771,11 @@ spec:
                 done
         livenessProbe:
           failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 15
-          tcpSocket:
-            port: bookie
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: bookie
         ports:
@@ -794,9 +804,11 @@ spec:
             - ALL
         startupProbe:
           failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 10
-          tcpSocket:
-            port: bookie
+          timeoutSeconds: 5
         volumeMounts:
         - mountPath: /bk/index
           name: index

@@ -57,7 +57,7 @@ items:
     name: bk
     namespace: streams
   spec:
-    zookeeperUri: zk-client:2181
+    zookeeperUri: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
     image:
       imageSpec:
         repository: pravega/bookkeeper
@@ -86,7 +86,7 @@ items:
     name: pv
     namespace: streams
   spec:
-    zookeeperUri: zk-client:2181
+    zookeeperUri: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
     externalAccess:
       enabled: false
     authentication:

@@ -279,7 +279,7 @@ data:
   BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
   PRAVEGA_CLUSTER_NAME: pv
-  ZK_URL: zk-client:2181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
 kind: ConfigMap
 metadata:
   labels:
@@ -299,12 +299,13 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
+  HANDOVER_JAR: UEsDBBQAAAAIAAAAIQDdEF4tTBAAAPcjAAAOAAAASGFuZG92ZXIuY2xhc3O1WQt8U/X1/54m7U3DD1oKBQJMqquSFmoQHWILjrYUSEkfkEJHmcPb5rYNpEnMTQp1buO/99tN2SbonDo39sANmKQvHzg33Zzb/u6tm3u7udd/789/fwayc26StmlDQf2L9t7f4/zO+5zfOTdPvDDyEICr6Z9O5MGmwa6QjwJC8W69X/eE9HCPp6Vzt9EVJxSsCYaD8WsJNnfFdiccKNTgVJgBlQXuHzDjRh/BEdbDkbZgn2EdaCzELBRpKFaYjRLe3aSHA5F+I0bI7zR69DCBGvPPpv8J8DyF+RZkSDfjTQyqwUW4KBLr8ehRvavX8NwYiewxjKgR83REIputkROLsFjDqxQuwhLCymDEE43p/UzAYxo9fUY4bsYjMYMnMabtSU38PAl2GfWRcHewhwn2GPGOPdu2+ghz3RW+CZLFY8FwT00JK+xihUvwaoIWjUW6DNMklDFoTt7a9TgvxGqcWIBLRbuXEa5yT0Xrnf54xXZRiluhApWEwjEApuybXic1opTlClWikVksXH0owSaKNet9RgkIHoUVuIIwv0/fI0ro0uPtwXgvj8y4zgojXJaD3RyKEQavVLgKr2HFdKWIEEqmAmrscLhogm26In19kbAnfcazKWLGhelrFKqF6VJmujXRGQqavUbA21obCMRY5wKxRmEt2CWLJ0K0RmJxy+m8TqzCOtF5LcGdU+dT5bL0XK+wHg0Eu2mEukXF0zPLKp6FjQqb4CWolHNl3Mnr3plLey/eMy0im0Ua9syr3S8Fg8TtLDQrtEiM22KJsIYthDnj/LX1xiJ79c6Q4YQfbRq2KWxHe3aAWyKwifv1UMJo6Z7kH6l0UZMzcPLgEQY6FHbi9cxAKMJ4SnN5FzP6BuzScL2Cjk7C7HGQrYlw3EorTjb62KQ0K1TTyzWCJaBggLm09+oh9gu721uxXUNvRuxEPBjy1MZi+oAvaMZnYDf2aAgp9IFz0qxxENkl5EUY06VZJs0WeAyWafcgKua6geByT9itj4RCfCIYCbOcDnCA5XskjziQkMDpC4SCYWMG9mKfhgFh5EaOIut4mG3eHQwZnlY9zgLU5NDcznOGatZh5u4mvEnDmxXegv0ZXYyBbOAH86Vihh6oDYXqBuIyXeDOhaliZ504y1tF1LexLO6ddSLWO1hZJ/fLzrsU3o338I4ZDQVZh0tzGTwH32KL9ym8Hx/gy0cPCCPTaLJDwG9W+BA+zDk8yKGpcwQQ5rknWsabXmfkt+KAho8ofBQfy+g3C4Rt0aubzca+VDLpkBMHFQ7hdnaisLWcfT+kHUFE/rjCnfgEYwiGA8Y+iRFxO68Dd7NWqtYLyCcV7sWn2Is5y8bipqTcc8RCh4AfVvgMPsuZ30x0mukInOf2enPEmYB/XsCPCMLcEA58QeGLOEqYYXLqjEX4oogPEFbnYOCCkr+G44RrXkxOqksEQ4FMnnTgfrZt+uzlXdZags3AphVfdCDJOSC1fHk0xW3QMEWOIYVhS46ecTmcOIZRhQfwIJugM0WH0OB+cWk3i8Hy9Ix19zBOanhE4ct4lFD7sjFaXsK3SYCzWLv75d4V52Laga8qPIbHCTPHFRVMRfXEABnfsST9uoj5BGGnOzfM/5dGn1T4Jr4lxaAsEta+HFvxTWPDfys8he9w6LK4hCVZQnYnwlbW8PgTUc5JFg/H8D2F7+MHHGJSI6Vv7yvc0x7LGf6L8COFpyWrOIOm3+hKxIyOzbL8Y4WfSD1TZFWYbTEuIPwihOz9VOFnsrdo0l6rbpp7I7GApFonfoFfaviVwq+lYCufWpSYQi0YH/A0bvZvMkJWfVgciuiBDJoNsUifE7/BbzU8r/A7/J5vs2nQdGxu8/m3sezsJ4s4UWSkqWfpw1letPTCEgdXVw78UeFP+B82jRFj/kpTYMxFK8Ow1Hzp9LEJ7VIs/BV/0/B3hX9IvTAnB6BVg/MsFM6H/CuqWyclxr8U/i9tgQ3ctkhZKMv/Vjgt/YpmhPSoaQQ0vMA5L2f9nCqeG/Z1GVGxeXmdHthuxEwejq1p3LSg/EJOp3jD/Gh6gFNOKiBNI4eiQnJm1VdcgvGtK9dliJHIzdFYsb2EL1epnWimollUxFezHg5H2B8NiQurozhPiZrzGlhAsxWV0By+YI19XLSwIV+Tw5Ad5+htAnpcZxg9XlNIpTRPo/mKFhC3aWXnaknWG91muTfAdIpaWhuad9XW+3Zta/bXbmgYc4TsgowxL6LFGr1K0UXE8bEkJ+Z6VlncaIpIDi1saN3U0NSwtZbL5It95wG3dHCxokuIu7mCLmudsCNXYVU3ucA7L+6cNXABPGknsD2vkftcLe2Yap20lBtzWpapgS36m3Szt0mPCvNVii4nD7s0J471fMjqDaZa8HwGlCqOrqCVGl2p6CriFq5yeofiDBnXuVCNMR+s9G5OLOkycYVUgL4LP10jhK9WtJqu4RhnMaain52VvlNnKqmGS05aw8Wbe9KmtA89sJVAk6BZQOsU1VJdqkao7+WbImaEpYzP6emTrFwCB62XFvkod5O0QZSzkaP+AmSUApa8ihppM+c6LmAn1XeZxqFjBjVRs0YtXOtTK1/Q4xz45e7KFp6XambQVvJr1KZoG23POmBpS7GYLTEONT0hHc/qHESnb9jSS8L/6xTtEP4dXSmDmA7ayUnC3BOMRo3A8rJOo0tPmEZZvDdolqWv6TLrai7jhXAkXhYzeoKiEyMgcl6n6A2SmLWg2dAXjQ8IjescpOfCGY6UReK9RmwSXvFds4yb1zBbjMODuhQFJKvLl5t66ftksVtRT2axKbUYpN0a7VEUor5Ma2eJ22R1U7Y+fZ+0L42NFY3pCK2+TVLuDYpixH7t5Mg2zWBP2GBLrpvsc1Oyw6T5FAdmzAlF/bRXqp5U5MyZ4sgSlUtpQNGN8plDOt70JSRufZOiN9GbWZfmdKG/s8573vRdgsKxtNRcJu71NkVvJ+7hCmJGX6TfOH+Tn15y0LtY593pO7cETlov4f1eRe+j93PLkkqxUyN87RTRX2wG+aCim+lDrI14JJ2I7G5Lf5WSP2+dkj85kJx0C2wi7UcVfUwiyRZNxGV+UNEhCcWCPcYAw7Hj4mYJ/48rulOiocC4IaGHTAG9i+tMeodG93A7mKszFRpRjT6V9Q3DG44bPUZMnP+wnP/MlE4tE4IcMp9T9Hmxvt0M3mjIgpdvz9rm5pZtzfUNu5q8Pp/Xz0kg88Fuu3yW4SSwZZu3oW182+dt3tiwdWxe1Frb5m2YiMBeb12fzrGixdToxISiy9sytsPAfax76UBzfW+QlMRu1bWHTdMmH5M0GuF7Llv8WCwRjRuBCTgL/RxbepwLzPEbOOMOa86Xa7Mz5BrfFF3XXMv/sT8QFb8yuCcF/HmxvpQTFa8I5+wsIb2vM6CXh4295SusWJ/mY3SgoZ+TsWXm4rpIhLuymB5tMuK9kYBZVEBfdtKj9BWNvqroMeJ+85JxosFwP6Py+CxifELv1rs4pQ/wzdw3cfbkxFyTPpQiID8bhAyz3Mc8JaI10/YcWQfbBqLGS9tMkZz+bMXU3Xo9FPIH40ZNMT3MWnlC8v03FD1kzb7ppG/RtzXiJnUFPcXlxJTjKXFSn+M3ZPRy2yuvlxyfEXMk+8kyOui7nCnGXJHGvNBB35fiUA+GjEB1GRXjdpb+R9zw0tMKD9Az8l0+V6ZPJ1FpwjOfCYrpGQc9y67Sm/7piPE56GeExZSuD8auBPF9Do8oS+KgX3CayjRLAa5T9HgZSSUR5VLmV5zKqZehefwc31upsYfx/pYTllx8csIYK0C6MhRMof07ZoYEkxCqIg4jb5j36kNcJsj9o4194ZmTs3vkFnjxdI0S30fcKmn0V65VL8juGv09K8/mAmWJU8C4mBviPL7wC7GQ7kMJiL7Aszy6lOdfnDAP8/zohPl+nh+bMOcCXH6V4nGJ/PhjvdejwXrPhvxclic/5fF7Bo/y4eMzx3nWzr2Q0N9cOQiqHIJ2AjMr52LOCZRWjmLBjmVJLJy9tHgEZcAgyk9gaSUvLRvB5cAJrGSYVQKzmv9qaBCvPYG6Y1LA0Jf4YWf27kchJXmHLHIbYbPIXTaKWTuY3IZBNCbRdBjFvmVD2DqC1wFD2DGE62xJdB3j1h6soNlo5fNDPNaQt0VDq4JTfudJy/Aca0/qptFR9AjS4CAivmWj8O8oieU/yC9bpW2lf4e9JO4fQv8Q3jiI/yp5exLvZNBhvDcP7cuG8UFC0/Jh3EI4iGoe3EY4CX9zVfHaJO5YZa8quSuJew5icak9/17Mq8ovtSfx6apSu/36JD43hPvaD599tORLJSeGMNg0hJHlSTw0hK8k8bUkvjGCbwNJfPckFjVXJfHDg5jNr2f479kh/HwIz1UdFZVZEi6A/QzWadit4dY1p5B3Bqs1+DUO1nGNOuWnm7RGXaxP0dLM4/hD5Qj+LIT+YpmAN05DjYHZU2Bs4sr7MdOYi3/23ZcGaxEnsMD6GczO76sK11Um8b8HYT/G71PrDmNxc3owxxosMeYSHbgT+VUPzyXbEOUfPvsUn8xjU5TgDHNYZL1lvghnrbm8UzIWI/808uzaRg1nNmk4W2TJJjwMM0yefDVK8ZPn4VUnq+ZZ5nnlCM0AfDxaWsmPuiQpW5KKm5Y/jiuzFh9wHKe5x2lhksraZU0ci8otx5pLlzKvtiOjtHTHIFU0j1LlDjm7zFaVpOVDtCJJqwaputourjRIa6vzM4MCi4TFxbUAE36t5TPVmktLe02rjFJuU+3IQLscI1TP8GShb6gudOW7CodpEzudBeIqTIvxOGa6CjJbh88ecdkt1sk3TFtsOElNTClfloapPQ+HMGMOdbBA9iNMlV5PvFLqKhimXcIJ712fvedfnqROFtEwCoeoVwyoX+2Y55hL4QN3gPVh6aDSZWfuCpIUHaI4A+9L0hvbXZqlvrdY6quUk5warAOlhQduxxJZkQn7w37GVZRm4pBgTckwTG/Nw2OcT4SGyz4B9xx6p8XmmPOvg/MMWsTfaelZNMKhYVZqZv2/1QoLiQzg3/BzdJyGW6OmRfyyn8KK8iXZjiRf6dL+v5DdShLPLDGKlWro3cBRKwCc0gCmA2AuyIoTR+UQvSdJH7AgaNTKsQ/wHzehKUi6i+mwP9IW8aFB+vAEn6lKuUYB6yLlGq+WkeUaq9iMdpc2Srcw6IFh+ohNrP30smHi7WG6PevYzqxjWsq/7ziEWcvFsJYbuFz5y2TyiTz2kbtT2ewwlmRoTNgbpE9myN09wblkxZU/meGbMpTp3mqtyjZMn86zuHCkRStkT01B1sgozaOTyTrT9JqG6bMEXnBkLdwDzeWsdhw++8jELeHyiOX3+1328Vy4FuoFLMzY/dZTqOCExoPTWK5hVekpLLJcYD4vvYAKje7lVR5fy6v/wry01R4sdkrBl/aDmYJc/tIpkk7y08clxCMco1+jr/Pfkwz6Hev5PWv1B/RD+rE1/4n1/Kn1/Ln1/KX1/LX1/I31fJ5+zxgv4Vz4MI7RHzj/ncFZ+iPk4+yf6M8FhfQX+hv9A67/AFBLAQIUAxQAAAAIAAAAIQDdEF4tTBAAAPcjAAAOAAAAAAAAAAAAAACAAQAAAABIYW5kb3Zlci5jbGFzc1BLBQYAAAAAAQABADwAAAB4EAAAAAA=
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   K8_EXTERNAL_ACCESS: "true"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk-bookie-headless:3181
-  ZK_URL: zk-client:2181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
 kind: ConfigMap
 metadata:
   labels:
@@ -328,7 +329,7 @@ data:
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
-  ZK_URL: zk-client:2181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
 kind: ConfigMap
 metadata:
   labels:
@@ -526,6 +527,7 @@ spec:
     port: 12345
     protocol: TCP
     targetPort: 12345
+  publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: pv-pravega-segment-store-0
   type: LoadBalancer
@@ -556,6 +558,7 @@ spec:
     port: 12347
     protocol: TCP
     targetPort: 12345
+  publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: pv-pravega-segment-store-1
   type: LoadBalancer
@@ -586,6 +589,7 @@ spec:
     port: 12349
     protocol: TCP
     targetPort: 12345
+  publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: pv-pravega-segment-store-2
   type: LoadBalancer
@@ -937,6 +941,7 @@ spec:
           failureThreshold: 3
           initialDelaySeconds: 60
           periodSeconds: 10
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -972,6 +977,13 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          exec:
+            command:
+            - zookeeperLive.sh
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data
@@ -1170,9 +1182,11 @@ spec:
                 done
         livenessProbe:
           failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 15
-          tcpSocket:
-            port: bookie
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: bookie
         ports:
@@ -1201,9 +1215,11 @@ spec:
             - ALL
         startupProbe:
           failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 10
-          tcpSocket:
-            port: bookie
+          timeoutSeconds: 5
         volumeMounts:
         - mountPath: /bk/index
           name: index
@@ -1328,7 +1344,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 087a6e9bf3c663c4
+        pravegagen.io/checksum: 9c6b7cd493305c09
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1409,6 +1425,17 @@ spec:
               - /bin/sh
               - "-c"
               - |
+                # Moves the segment containers to the other segment stores. HANDOVER_JAR is built from libpravegagen/java/Handover.java in pravegagen.
+                hand_over() (
+                    server=$(grep -ls 'segmentstore[.]server[.]host[.]ServiceStarter' /proc/[0-9]*/cmdline | cut -d / -f 3 | head -n 1)
+                    [ -n "$server" ] && jar=$(mktemp) && echo "$HANDOVER_JAR" | base64 -d >"$jar" || exit
+                    # The server's options must not apply to this JVM, because they can load agents and open ports.
+                    set -- $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS
+                    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+                    timeout 60 java -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$jar:/opt/pravega/lib/*" Handover "$server" "$@" \
+                        2>&1 >/dev/null | tee -a "/proc/$server/fd/1"
+                )
+                hand_over
                 # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
                 # In a shared PID namespace, PID 1 is not part of this container.
                 [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
@@ -1423,8 +1450,9 @@ spec:
             - /bin/sh
             - "-c"
             - curl -fsS -m 4 -o /dev/null http://localhost:6061/v1/health/liveness
-          failureThreshold: 4
-          periodSeconds: 15
+          failureThreshold: 6
+          periodSeconds: 5
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: pravega-segmentstore
         ports:
@@ -1631,6 +1659,7 @@ spec:
             path: /v1/health/liveness
             port: rest
           periodSeconds: 15
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: pravega-controller
         ports:
@@ -1683,7 +1712,27 @@ spec:
           type: RuntimeDefault
       serviceAccountName: pv-pravega-controller
       terminationGracePeriodSeconds: 60
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 20
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 20
       topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: pravega-cluster
+            component: pravega-controller
+            pravega_cluster: pv
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        nodeTaintsPolicy: Honor
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: DoNotSchedule
       - labelSelector:
           matchLabels:
             app: pravega-cluster

@@ -521,6 +521,7 @@ spec:
           periodSeconds: 10
           tcpSocket:
             port: client
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -555,6 +556,12 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          failureThreshold: 90
+          periodSeconds: 10
+          tcpSocket:
+            port: client
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data

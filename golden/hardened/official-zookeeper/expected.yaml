@@ -502,6 +502,7 @@ spec:
           failureThreshold: 3
           initialDelaySeconds: 60
           periodSeconds: 10
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -536,6 +537,15 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - exec 3<>/dev/tcp/localhost/2181 && echo ruok >&3 && cat <&3
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data

@@ -571,6 +571,7 @@ spec:
           periodSeconds: 10
           tcpSocket:
             port: client
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -605,6 +606,12 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          failureThreshold: 90
+          periodSeconds: 10
+          tcpSocket:
+            port: client
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data
@@ -876,9 +883,11 @@ spec:
                 done
         livenessProbe:
           failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 15
-          tcpSocket:
-            port: bookie
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: bookie
         ports:
@@ -907,9 +916,11 @@ spec:
             - ALL
         startupProbe:
           failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 10
-          tcpSocket:
-            port: bookie
+          timeoutSeconds: 5
         volumeMounts:
         - mountPath: /bk/index
           name: index

@@ -577,6 +577,7 @@ spec:
           failureThreshold: 3
           initialDelaySeconds: 60
           periodSeconds: 10
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 10
         name: zookeeper
         ports:
@@ -612,6 +613,13 @@ spec:
           capabilities:
             drop:
             - ALL
+        startupProbe:
+          exec:
+            command:
+            - zookeeperLive.sh
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /data
           name: data

@@ -243,9 +243,11 @@ spec:
                 done
         livenessProbe:
           failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 15
-          tcpSocket:
-            port: bookie
+          terminationGracePeriodSeconds: 5
           timeoutSeconds: 5
         name: bookie
         ports:
@@ -274,9 +276,11 @@ spec:
             - ALL
         startupProbe:
           failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
           periodSeconds: 10
-          tcpSocket:
-            port: bookie
+          timeoutSeconds: 5
         volumeMounts:
         - mountPath: /bk/index
           name: index

@@ -12,6 +12,17 @@ std::string place_of(const ChartValue& value) { return value.name.empty() ? ".Re
 
 std::string braces(const std::string& expression) { return "{{ " + expression + " }}"; }
 
+// The caller puts the result into braces.
+std::string choice_expression(const std::string& value, const std::map<std::int64_t, std::string>& choices) {
+  std::string out;
+  const std::string* previous = &choices.begin()->second;
+  for (const auto& [count, text] : choices) {
+    if (text != *previous) out += "if lt (int " + value + ") " + std::to_string(count) + " }}" + *previous + "{{ else ";
+    previous = &text;
+  }
+  return out + "}}" + *previous + "{{ end";
+}
+
 std::string expression(const Slot& slot, const std::vector<ChartValue>& values) {
   const std::string value = place_of(values[slot.value]);
   const auto plus = [](const std::string& sum, std::int64_t constant) {
@@ -22,6 +33,7 @@ std::string expression(const Slot& slot, const std::vector<ChartValue>& values) 
     case SlotRule::half: return slot.constant == 0 ? "div " + value + " 2" : plus("(div " + value + " 2)", slot.constant);
     case SlotRule::share: return "div (add " + value + " " + std::to_string(slot.constant - 1) + ") " + value;
     case SlotRule::processors: return "toString " + value + " | replace `m` `e-3` | ceil | max 2 | min 1024";
+    case SlotRule::choice: return choice_expression(value, slot.choices);
     default: return plus(value, slot.constant);
   }
 }

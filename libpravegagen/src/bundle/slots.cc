@@ -205,6 +205,10 @@ bool take(std::string_view& rest, const Slot& slot, const std::vector<std::strin
   std::string wanted = values[slot.value];
   if (slot.rule == SlotRule::processors) {
     wanted = std::to_string(hardened::processor_count(Quantity::parse(wanted).value_or(Quantity())));
+  } else if (slot.rule == SlotRule::choice) {
+    const auto found = slot.choices.find(number_of(wanted).value_or(0));
+    if (found == slot.choices.end()) return false;
+    wanted = found->second;
   } else if (slot.rule != SlotRule::text) {
     wanted = std::to_string(applied(slot.rule, slot.constant, number_of(wanted).value_or(0)));
   }
@@ -267,6 +271,12 @@ std::set<std::int64_t> find_count_slots(const std::vector<BundleObject>& objects
     const std::string text = scalar_text(*scalar);
     Texts& texts = differ[scalar];
     for (const std::int64_t count : allowed) texts.emplace(count, text);
+    // The list of ZooKeeper's members follows no formula.
+    if (std::ranges::any_of(objects, [&](const BundleObject& object) { return scalar == &at(object.tree, {"data", "ZK_URL"}); })) {
+      texts.emplace(now, text);
+      out[scalar].push_back({0, text.size(), value, SlotRule::choice, 0, texts});
+      continue;
+    }
     std::vector<Slot> found;
     find_in_texts(text, texts, now, value, allowed, found);
     // None where it differs only for counts that are not allowed.

@@ -22,6 +22,7 @@ enum class SlotRule : std::uint8_t {
   share,       // c / v, rounded up: what each of v has of c
   processors,  // The JVM's processor count for the CPU limit v.
   checksum,    // anything that is another when v is
+  choice,      // The text that `choices` has for v.
 };
 
 struct Slot {
@@ -30,6 +31,7 @@ struct Slot {
   std::size_t value = 0;  // its index among the chart's values
   SlotRule rule = SlotRule::text;
   std::int64_t constant = 0;
+  std::map<std::int64_t, std::string> choices = {};
 };
 
 // By the scalars of the objects that were compared, which must stay where they are; each in the order of the text.

@@ -6,6 +6,7 @@
 #include "change/comparison.h"
 #include "compare/fixed_fields.h"
 #include "compare/workload_change.h"
+#include "model/placement.h"
 #include "program/kinds.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -88,6 +89,34 @@ void check_claim_templates(const ObjectDifference& difference, const ComparedObj
   }
 }
 
+// Adds every text in the tree. Those that are not names of zones are harmless candidates.
+void collect_texts(const Value& value, std::set<std::string>& out) {
+  if (value.is_string()) out.insert(value.string());
+  for (const Value& item : items(value)) collect_texts(item, out);
+  for (const Member& member : members(value)) collect_texts(member.value, out);
+}
+
+void check_zones(const ComparedObject& old_set, const ComparedObject& set, Comparison& comparison) {
+  if (claim_templates(old_set).empty()) return;
+  const Value& before = at(old_set.tree, {"spec", "template", "spec"});
+  const Value& after = at(set.tree, {"spec", "template", "spec"});
+  std::set<std::string> zones = {""};  // The empty name stands for the zones that neither side mentions.
+  for (const Value* pod : {&before, &after}) {
+    collect_texts(at(*pod, "nodeSelector"), zones);
+    collect_texts(at(*pod, {"affinity", "nodeAffinity"}), zones);
+  }
+  std::erase_if(zones,
+                [&](const std::string& zone) { return !placement::allows_zone(before, zone) || placement::allows_zone(after, zone); });
+  if (zones.empty()) return;
+  const std::string excluded = zones.contains("") ? "some zones" : join(std::vector<std::string>(zones.begin(), zones.end()), ", ");
+  comparison.report_object(
+      set, {Verdict::uncertain, Code::excluded_zone, "zones",
+            concat({"the pods of ", title(set), " can no longer run in ", excluded,
+                    "; a zonal or local volume there cannot move, so its pod stays Pending after the restart"}),
+            is_of_bookies(set) ? concat({"if volumes are there, ", kNewBookies})
+                               : "if volumes are there, run `pravegagen apply --replace=POD` for each member when it becomes Pending"});
+}
+
 std::string storage_key(std::string_view kind, std::string_view namespace_, std::string_view name) {
   return concat({kind, "/", kind == "PersistentVolume" ? std::string_view() : namespace_, "/", name});
 }
@@ -144,7 +173,9 @@ void check_objects(Comparison& comparison) {
       if (object.kind == "Certificate") check_issuer(object, field, comparison);
       if (object.kind == "PersistentVolumeClaim") check_claim_field(object, field, comparison);
     }
-    if (object.kind == "StatefulSet") check_claim_templates(difference, object, comparison);
+    if (object.kind != "StatefulSet") continue;
+    check_claim_templates(difference, object, comparison);
+    check_zones(difference.object, object, comparison);
   }
 }
 

@@ -32,6 +32,8 @@ BundleObject helm_test(const Value& job) {
 std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
   std::vector<std::string> out;
   for (const Diagnostic& one : diagnostics.all()) {
+    // Released charts accept the replica counts that cause these warnings, so stored values can contain them.
+    if (one.code == Code::single_zookeeper_address || one.code == Code::promise_broken) continue;
     // A chart keeps its value networkPolicy.enabled despite this warning, because the user's own NetworkPolicy can admit the clients.
     if (one.path.text() != "spec.networkPolicyPeers") out.push_back(code_text(one.code) + one.path.text());
   }

@@ -252,7 +252,7 @@ void complete(const std::vector<Source>& sources, const CompileOptions& options,
   }
   const bool one_node = run.platform.nodes == 1;
   check_rules(run.program, sources, run.mode, options.unknown_fields, diagnostics, {.runs = options.runs, .one_node = one_node});
-  run.links = link(run.program, run.mode, run.platform.cluster_domain, diagnostics);
+  run.links = link(run.program, run.mode, run.platform.cluster_domain, diagnostics, !run.platform.issuer.empty());
   check_links(run.program, run.links, run.mode, diagnostics, one_node || autoscales_bookies(run));
   if (run.mode == Mode::hardened) {
     check_platform(run.program, run.config, diagnostics);

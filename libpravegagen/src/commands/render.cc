@@ -202,7 +202,15 @@ CompileResult fill_defaults(const std::vector<Source>& sources, const CompileOpt
   complete(sources, options, run, result.diagnostics);
   if (is_readable(result.diagnostics)) check_servers_only(sources, options, run, result.diagnostics);
   conclude(options, result.diagnostics);
-  if (!result.diagnostics.has_errors()) result.output = tree_text(one_or_list(filled_resources(run)), format);
+  if (result.diagnostics.has_errors()) return result;
+  const auto name_members = [](auto& resources, const auto& links) {
+    for (std::size_t i = 0; i < links.size(); ++i) {
+      if (!links[i].zookeeper_members.empty()) resources[i].spec.zookeeper_uri = links[i].zookeeper_members;
+    }
+  };
+  name_members(run.program.bookkeeper, run.links.bookkeeper);
+  name_members(run.program.pravega, run.links.pravega);
+  result.output = tree_text(one_or_list(filled_resources(run)), format);
   return result;
 }
 

@@ -150,6 +150,7 @@ kube::Service external_service(const ExternalServiceModel& model, std::string_vi
   service.load_balancer_class = model.load_balancer_class;
   service.load_balancer_source_ranges = model.source_ranges;
   service.ports.push_back({std::string(port_name), model.port, "TCP", model.target_port, model.node_port});
+  if (model.publishes_not_ready) service.publish_not_ready_addresses = true;
   service.selector = labels::one_pod(model.pod_name);
   return service;
 }

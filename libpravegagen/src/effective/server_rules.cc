@@ -233,19 +233,21 @@ class ServerRules {
 
   void check_all() {
     for (const ZookeeperResource& resource : run_.program.zookeeper) {
-      if (!check_servers_of(*resource.document)) continue;
+      if (!check_servers_of(*resource.document, nullptr)) continue;
       ZookeeperResource copy = resource;
       add_indirect(filled_in(filled_in(copy.spec.config).additional_config));
       check_indirect_options<ZookeeperClusterSpec>(copy, kZookeeperOptionRules, *options_, indirect_, run_);
     }
-    for (const BookkeeperResource& resource : run_.program.bookkeeper) {
-      if (!check_servers_of(*resource.document)) continue;
+    for (std::size_t i = 0; i < run_.program.bookkeeper.size(); ++i) {
+      const BookkeeperResource& resource = run_.program.bookkeeper[i];
+      if (!check_servers_of(*resource.document, run_.links.bookkeeper[i].zookeeper)) continue;
       BookkeeperResource copy = resource;
       add_indirect(filled_in(copy.spec.options));
       check_indirect_options<BookkeeperClusterSpec>(copy, kBookieOptionRules, *options_, indirect_, run_);
     }
-    for (const PravegaResource& resource : run_.program.pravega) {
-      if (!check_servers_of(*resource.document)) continue;
+    for (std::size_t i = 0; i < run_.program.pravega.size(); ++i) {
+      const PravegaResource& resource = run_.program.pravega[i];
+      if (!check_servers_of(*resource.document, run_.links.pravega[i].zookeeper)) continue;
       PravegaResource copy = resource;
       TextMap& options = filled_in(filled_in(copy.spec.pravega).options);
       const std::optional<std::int32_t> port = segment_store_port(options);
@@ -277,7 +279,7 @@ class ServerRules {
   }
 
   // Returns whether a property took an indirect route.
-  bool check_servers_of(const Document& resource) {
+  bool check_servers_of(const Document& resource, const ZookeeperResource* zookeeper) {
     indirect_.clear();
     const Node* previous = nullptr;
     for (const Node* workload : servers_.workloads_of(&resource)) {
@@ -296,6 +298,7 @@ class ServerRules {
       const std::vector<ActiveProperty> properties = check_properties(server);
       check_relations(server, properties);
       check_jvm(server);
+      check_stalls(server, properties, zookeeper);
       check_pod(server);
       check_zookeeper_capacity(server);
       if (config->component == Component::segment_store) {

@@ -76,6 +76,7 @@ void encode_probe(Sink& sink, std::string_view key, const std::optional<Probe>& 
     integer(sink, "periodSeconds", probe->period_seconds);
     integer(sink, "successThreshold", probe->success_threshold);
     if (probe->tcp_port) map(sink, "tcpSocket", [&] { int_or_string(sink, "port", probe->tcp_port); });
+    integer(sink, "terminationGracePeriodSeconds", probe->termination_grace_period_seconds);
     integer(sink, "timeoutSeconds", probe->timeout_seconds);
   });
 }

@@ -168,6 +168,7 @@ struct Probe {
   std::optional<std::int32_t> timeout_seconds;
   std::optional<std::int32_t> success_threshold;
   std::optional<std::int32_t> failure_threshold;
+  std::optional<std::int32_t> termination_grace_period_seconds;
 };
 
 struct Container {

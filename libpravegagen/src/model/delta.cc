@@ -46,15 +46,15 @@ constexpr DeltaRow kRows[] = {
      "anti-affinity for segment stores",
      "the failure of one node must not remove two replicas of the same data", kTried, "0.1"},
     {"D10", "StatefulSet|Deployment", "spec/template/spec/topologySpreadConstraints",
-     "adds topology spread constraints that distribute pods across zones, and segment stores also across nodes",
+     "adds topology spread constraints that distribute pods across zones, and segment stores and controllers also across nodes",
      "the failure of one zone must not remove all replicas, and with only preferred anti-affinity the segment stores can all be scheduled "
      "on the node that a new PVC is bound to",
      kTried, "0.1"},
     {"D11", "StatefulSet|Deployment",
      "spec/template/spec/containers/*/livenessProbe|spec/template/spec/containers/*/readinessProbe|spec/template/spec/containers/*/"
      "startupProbe",
-     "uses readiness probes that check the server's response, and gives bookies, controllers and segment stores a startup probe that "
-     "allows 15 minutes",
+     "uses probes that check the server's response, gives every server a startup probe that allows 15 minutes, and kills a server 5 "
+     "seconds after its liveness probe has failed",
      "pravega-operator's health probes succeed even when the server reports that it is not ready, and a slow start must not fail the "
      "liveness probe",
      kProcesses, "0.1"},
@@ -126,7 +126,8 @@ constexpr DeltaRow kRows[] = {
      "Secret",
      "the servers otherwise log every setting, including values from Secrets", kProcesses, "0.1"},
     {"D27", "Service", "spec/ports|spec/publishNotReadyAddresses|spec/type|spec/externalTrafficPolicy|metadata/annotations",
-     "uses named target ports, publishes the DNS names of bookies before they are ready, and keeps the controller's Service internal",
+     "uses named target ports, publishes bookies and external segment stores before they are ready, and keeps the controller's Service "
+     "internal",
      "a bookie resolves its own name before it is ready, and clients inside the cluster need no load balancer", kTried, "0.1"},
     {"D28", "Service", "+|-", "creates a second controller Service for external access",
      "enabling external access then does not change the Service that in-cluster clients use", kApi, "0.1"},
@@ -146,10 +147,12 @@ constexpr DeltaRow kRows[] = {
      "the operators do not derive these sizes, and the servers' own defaults can exceed the limit", kImages, "0.1"},
     {"D34", "ConfigMap",
      "data/TOKEN_SIGNING_KEY|data/TLS_ENABLED|data/log.level|data/CONTROLLER_URL|data/WAIT_FOR|data/AUTHORIZATION_ENABLED|data/"
-     "K8_EXTERNAL_ACCESS",
-     "omits the publicly known token signing key, uses addresses that resolve in any cluster domain, and sets the log level in the logging "
-     "configuration instead of an environment variable",
-     "a published signing key lets anyone forge tokens", kReports, "0.1"},
+     "K8_EXTERNAL_ACCESS|data/ZK_URL",
+     "omits the publicly known token signing key, uses addresses that resolve in any cluster domain, by default lists the ZooKeeper "
+     "members "
+     "instead of their Service, and sets the log level in the logging configuration instead of an environment variable",
+     "a published signing key lets anyone forge tokens, and a server that knows only the Service can reconnect to a silent member",
+     kReports, "0.1"},
     {"D35", "ConfigMap", "data/pre-stop.sh|data/env.sh|data/ready.sh|data/zookeeperStart.sh|data/logback.xml|data/logback-quiet.xml",
      "uses its own ZooKeeper stop script, which knows the ensemble size, and detects the members' DNS domain at run time; with the "
      "official ZooKeeper image, it also provides the start script and the probes",
@@ -183,6 +186,12 @@ constexpr DeltaRow kRows[] = {
     {"D43", "StatefulSet", "spec/template/spec/containers/*/command",
      "frees a full journal volume before a bookie starts, and stops a bookie or segment store whose data is unknown to ZooKeeper",
      "a new cluster on another cluster's long-term storage acknowledges writes that it cannot serve after a restart", kProcesses, "0.1"},
+    {"D44", "ConfigMap", "data/HANDOVER_JAR",
+     "moves the segment containers of a segment store to the other ones before it stops, and replaces a silent bookie after 10 seconds",
+     "otherwise, each restart of a segment store and each silent bookie stalls a client with default retries for a minute", kProcesses,
+     "0.1"},
+    {"D45", "Deployment", "spec/template/spec/tolerations", "evicts controllers from a failed node after 20 seconds instead of 5 minutes",
+     "segment containers do not move while no controller runs", kApi, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

@@ -284,6 +284,7 @@ struct ExternalServiceModel {
   std::vector<std::string> source_ranges;
   std::optional<std::int32_t> node_port;
   std::optional<std::int32_t> rest_node_port;  // Only the controllers have a second port.
+  bool publishes_not_ready = false;
 };
 
 // One init container that copies a plugin into the controller's class path.

@@ -87,6 +87,20 @@ Value spread_data_over_zones(const Platform& platform, const Value& selector) {
   return out;
 }
 
+bool allows_zone(const Value& spec, const std::string& zone) {
+  const Value node = Value::map({{"failure-domain.beta.kubernetes.io/zone", zone}, {kZoneLabel, zone}});
+  for (const Member& label : members(at(spec, "nodeSelector"))) {
+    if (node.find(label.key) != nullptr && label.value != Value(zone)) return false;
+  }
+  const Value::List& terms = items(at(spec, {"affinity", "nodeAffinity", kRequiredRules, "nodeSelectorTerms"}));
+  return terms.empty() || std::ranges::any_of(terms, [&](const Value& term) {
+           if (at(term, "matchExpressions").empty()) return !at(term, "matchFields").empty();
+           return std::ranges::all_of(items(at(term, "matchExpressions")), [&](const Value& expression) {
+             return node.find(expression.text_at("key")) == nullptr || matches_expression(expression, node);
+           });
+         });
+}
+
 bool is_apart(const Value& affinity, const Value& labels, std::string_view topology_key) {
   return std::ranges::any_of(items(at(affinity, {"podAntiAffinity", kRequiredRules})), [&](const Value& term) {
     return term.text_at("topologyKey") == topology_key && selects(at(term, "labelSelector"), labels);

@@ -42,6 +42,10 @@ enum class Binding : std::uint8_t { must, should };
 // label.
 [[nodiscard]] Value spread_data_over_zones(const Platform& platform, const Value& selector);
 
+// Whether the node selector and the node affinity of a pod spec allow the zone. Requirements on other labels are assumed to match some
+// node of each zone.
+[[nodiscard]] bool allows_zone(const Value& spec, const std::string& zone);
+
 // Whether required anti-affinity allows only one pod with these labels in each domain of the topology key.
 [[nodiscard]] bool is_apart(const Value& affinity, const Value& labels, std::string_view topology_key);
 

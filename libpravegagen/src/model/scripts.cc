@@ -73,6 +73,19 @@ std::string segment_store_start() {
 
 std::string stop() { return std::string(kStop); }
 
+std::string segment_store_pre_stop() {
+  constexpr std::string_view kScript =
+#include "shell/segment-store-handover.sh.inc"
+      ;
+  return concat({kScript, kStop});
+}
+
+std::string_view handover_jar() {
+  return
+#include "model/handover_jar.inc"
+      ;
+}
+
 // Every call has a time limit, since zu waits three minutes for a connection; the last one ends within 50 s. Server and hook
 // share a user, or the signal would be refused.
 std::string zookeeper_pre_stop(bool is_official) {

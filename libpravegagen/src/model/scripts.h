@@ -35,6 +35,12 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // Any container's preStop: ends what its start script runs or waits in. For every shell.
 [[nodiscard]] std::string stop();
 
+// The segment store's preStop hook. It runs the JAR in the variable HANDOVER_JAR, and then continues like stop().
+[[nodiscard]] std::string segment_store_pre_stop();
+
+// Returns the compiled form of java/Handover.java, in Base64.
+[[nodiscard]] std::string_view handover_jar();
+
 // ZooKeeper's preStop: leaves the ensemble when the member is being scaled away, and whatever fails, ends the server. The official
 // image lacks the program that the operator's has for it.
 [[nodiscard]] std::string zookeeper_pre_stop(bool is_official);

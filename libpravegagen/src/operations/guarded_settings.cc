@@ -77,7 +77,8 @@ std::vector<GuardedSetting> guarded_settings() {
                                      {Component::bookie, {"PRAVEGA_CLUSTER_NAME"}, kImageClusterName},
                                      {Component::bookie, {"PRAVEGA_PATH"}, "pravega"},
                                      {Component::bookie, {"BK_CLUSTER_NAME"}, "bookkeeper"}};
-  // The port and the domain of an ensemble can change, and so can the credentials in the query of an address.
+  // The port and the domain of an ensemble can change, and so can the credentials in the query of an address. The policy also admits
+  // another name of the same ensemble. A plan still needs a permit for that, because the policy of commit 51a3a2b1 rejects it.
   for (const Component client : {Component::bookie, Component::segment_store, Component::controller})
     out.push_back({client, {"ZK_URL"}, "", ".:,;"});
   for (const std::string_view name : kStorageVariables) out.push_back({Component::segment_store, {std::string(name)}, "", "?"});

@@ -219,8 +219,9 @@ class TeardownPlanner {
     const std::string_view cluster = settings.text_at("PRAVEGA_CLUSTER_NAME");
     const auto is_their_cluster = [&](const ClusterMetadata& one) { return cluster.empty() || one.cluster == cluster; };
     const auto is_their_zookeeper = [&](const ComparedObject& one) {
+      const std::vector<std::string_view> labels = split(servers.substr(0, servers.find(':')), '.');
       return one.node->component == Component::zookeeper && one.kind == "Service" &&
-             servers.substr(0, servers.find_first_of(".:")) == one.name;
+             (labels[0] == one.name || (labels.size() > 1 && labels[1] == one.name));
     };
     return !servers.empty() && std::ranges::none_of(input_.metadata, is_their_cluster) &&
            std::ranges::none_of(input_.objects, is_their_zookeeper);

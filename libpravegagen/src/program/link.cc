@@ -9,6 +9,7 @@
 #include "program/address.h"
 #include "resources/object_names.h"
 #include "schema/value_text.h"
+#include "text/trim.h"
 #include "value/diagnostic_at.h"
 
 namespace pvg {
@@ -87,6 +88,32 @@ class Linker {
     return near.front();
   }
 
+  // A client that knows only the Service can reconnect to a silent member, and then loses its session. In hardened mode, an omitted
+  // address therefore stands for the members. `uri` keeps the Service, which identifies the ensemble at every size.
+  template <typename From, typename FromLinks>
+  void link_zookeeper(From& from, const std::vector<ZookeeperResource>& candidates, bool issues_certificates, FromLinks& links) {
+    static const FieldPath kPath = {"spec", "zookeeperUri"};
+    std::optional<std::string>& uri = from.spec.zookeeper_uri;
+    const bool is_omitted = !uri || uri->empty();
+    links.zookeeper = resolve(from, candidates, uri, kPath, "ZookeeperCluster");
+    if (links.zookeeper == nullptr || mode_ != Mode::hardened) return;
+    const Target target = target_of(*links.zookeeper);
+    const std::string members = member_list(*links.zookeeper, target, from.namespace_);
+    if (members.empty()) return;
+    const bool is_certified = !links.zookeeper->spec.tls || issues_certificates;
+    // `pravegagen default` prints the list, and its output must render the same manifests.
+    if (is_certified && (is_omitted || uri == members)) {
+      uri = host_of(target.service, from.namespace_, domain_) + ":" + std::to_string(target.port);
+      links.zookeeper_members = members;
+    } else if (parse_addresses(*uri).size() == 1) {
+      const std::string name = "*." + host_of(target.headless, from.namespace_, domain_);
+      report(Severity::warning, Code::single_zookeeper_address, from, kPath,
+             "the servers know only one address of ZooKeeper, so one unresponsive member can end their sessions, which restarts bookies",
+             (is_certified ? "" : "add the name " + name + " to ZooKeeper's certificate, and then ") +
+                 set_hint_at(kPath, yaml_string(members)));
+    }
+  }
+
   template <typename From>
   [[gnu::cold]] void report(Severity severity, Code code, const From& from, FieldPath path, std::string message, std::string hint) {
     diagnostics_.add(diagnostic_at(*from.document, severity, code, std::move(path), std::move(message), std::move(hint)));
@@ -100,6 +127,18 @@ class Linker {
   }
 
  private:
+  // With up to ten members, every quorum includes a listed one. The list is the same for three to five members, and empty for fewer.
+  [[nodiscard]] std::string member_list(const ZookeeperResource& zookeeper, const Target& target, std::string_view from_namespace) const {
+    const std::int32_t size = zookeeper.spec.replicas.value_or(0);
+    if (size == 1 || size == 2) return {};
+    std::string out;
+    for (std::int32_t ordinal = 0; ordinal < std::clamp(size - (size / 2), 3, 5); ++ordinal) {
+      out += concat({out.empty() ? "" : ",", names::pod(zookeeper.name, ordinal), ".", host_of(target.headless, from_namespace, domain_),
+                     ":", std::to_string(target.port)});
+    }
+    return out;
+  }
+
   template <typename From>
   [[nodiscard]] std::string address_hint(const Target& target, const From& from, const FieldPath& path) const {
     return set_hint_at(path, host_of(target.service, from.namespace_, domain_) + ":" + std::to_string(target.port));
@@ -187,11 +226,6 @@ class Linker {
   Diagnostics& diagnostics_;
 };
 
-const FieldPath& zookeeper_uri_path() {
-  static const FieldPath path = {"spec", "zookeeperUri"};
-  return path;
-}
-
 const FieldPath& bookkeeper_uri_path() {
   static const FieldPath path = {"spec", "bookkeeperUri"};
   return path;
@@ -199,18 +233,16 @@ const FieldPath& bookkeeper_uri_path() {
 
 }  // namespace
 
-Links link(Program& program, Mode mode, std::string_view cluster_domain, Diagnostics& diagnostics) {
+Links link(Program& program, Mode mode, std::string_view cluster_domain, Diagnostics& diagnostics, bool issues_certificates) {
   Linker linker(mode, cluster_domain, diagnostics);
   Links links;
   links.bookkeeper.resize(program.bookkeeper.size());
   for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
-    BookkeeperResource& resource = program.bookkeeper[i];
-    links.bookkeeper[i].zookeeper =
-        linker.resolve(resource, program.zookeeper, resource.spec.zookeeper_uri, zookeeper_uri_path(), "ZookeeperCluster");
+    linker.link_zookeeper(program.bookkeeper[i], program.zookeeper, issues_certificates, links.bookkeeper[i]);
   }
   for (PravegaResource& resource : program.pravega) {
     PravegaLinks found;
-    found.zookeeper = linker.resolve(resource, program.zookeeper, resource.spec.zookeeper_uri, zookeeper_uri_path(), "ZookeeperCluster");
+    linker.link_zookeeper(resource, program.zookeeper, issues_certificates, found);
     found.bookkeeper =
         linker.resolve(resource, program.bookkeeper, resource.spec.bookkeeper_uri, bookkeeper_uri_path(), "BookkeeperCluster");
     if (found.bookkeeper != nullptr) {

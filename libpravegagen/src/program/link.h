@@ -15,11 +15,13 @@ namespace pvg {
 struct PravegaLinks {
   const ZookeeperResource* zookeeper = nullptr;    // null: external
   const BookkeeperResource* bookkeeper = nullptr;  // null: external
+  std::string zookeeper_members;                   // If set, the servers use this list instead of the Service in zookeeperUri.
 };
 
 struct BookkeeperLinks {
   const ZookeeperResource* zookeeper = nullptr;
   const PravegaResource* pravega = nullptr;  // whose ledgers the bookies keep
+  std::string zookeeper_members;
 };
 
 // Parallel to the program's resources.
@@ -30,6 +32,8 @@ struct Links {
 
 // Before defaulting. In hardened mode it fills the addresses that were left out; a wrong one to something inside the run is an
 // error there and a warning in operator mode.
-[[nodiscard]] Links link(Program& program, Mode mode, std::string_view cluster_domain, Diagnostics& diagnostics);
+// `issues_certificates` means that cert-manager's certificates include the names of the ZooKeeper members.
+[[nodiscard]] Links link(Program& program, Mode mode, std::string_view cluster_domain, Diagnostics& diagnostics,
+                         bool issues_certificates = false);
 
 }  // namespace pvg

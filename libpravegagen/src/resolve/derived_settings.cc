@@ -138,6 +138,10 @@ void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperReso
   offer("durablelog.checkpoint.commit.count.min", checkpoint / kMebi);
   // Unacknowledged writes occupy direct memory in the segment store and in the bookies. The default is 256 MiB for each container.
   offer("bookkeeper.write.outstanding.bytes.max", 32 * kMebi);
+  // Only this timeout replaces a bookie that stops responding. By default, writes wait or queue in memory for 60 seconds.
+  offer("bookkeeper.write.timeout.milliseconds", 10000);
+  // Writes to a container pause until it has recovered. By default, a segment store recovers two at a time.
+  offer("pravegaservice.container.parallelStarts", 4);
 
   // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
   // the 128 MiB that one connection has outstanding in one batch. With a small cache, it must therefore throttle earlier than at 90%.

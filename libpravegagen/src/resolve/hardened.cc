@@ -95,14 +95,25 @@ void add_external_name(std::string_view service, std::string_view domain, TextMa
   annotations.emplace(names::kNewExternalDnsAnnotation, name);
 }
 
-kube::Probe startup(kube::Probe liveness) {
-  constexpr std::int32_t kPeriod = 10;
-  constexpr std::int32_t kFailures = 90;
-  liveness.initial_delay_seconds.reset();
-  liveness.success_threshold.reset();
-  liveness.period_seconds = kPeriod;
-  liveness.failure_threshold = kFailures;
-  return liveness;
+bool replaces_probe(const WorkloadModel& workload, std::string_view container, std::string_view probe) {
+  return std::ranges::any_of(items(at(workload.pod_patch, {"spec", "containers"})), [&](const Value& one) {
+    const Value* given = one.text_at("name") == container ? one.find(probe) : nullptr;
+    return given != nullptr &&
+           (given->is_null() || std::ranges::any_of(members(*given), [](const Member& member) { return member.value.is_map(); }));
+  });
+}
+
+void finish_probes(WorkloadModel& workload) {
+  kube::Probe& startup = workload.startup.emplace(workload.liveness);
+  startup.initial_delay_seconds.reset();
+  startup.success_threshold.reset();
+  startup.period_seconds = 10;
+  startup.failure_threshold = 90;
+  workload.liveness.termination_grace_period_seconds = 5;
+}
+
+void name_zookeeper_members(const std::string& members, ConfigModel& config) {
+  if (!members.empty()) config.data.set("ZK_URL", members);
 }
 
 void keep_heap_dump(TextList& jvm_options, WorkloadModel& workload) {

@@ -57,8 +57,16 @@ void set_timing(const Timing& timing, const std::optional<Probe>& user, kube::Pr
 // The name of a Service for ExternalDNS, of whatever release, when there is a domain; the user's own wins.
 void add_external_name(std::string_view service, std::string_view domain, TextMap& annotations);
 
-// Fifteen minutes for a server that waits for others inside its container, or replays a journal.
-[[nodiscard]] kube::Probe startup(kube::Probe liveness);
+// Whether the pod template override removes this probe of the container, or sets its handler.
+[[nodiscard]] bool replaces_probe(const WorkloadModel& workload, std::string_view container, std::string_view probe);
+
+// Derives a startup probe from the liveness probe. It allows 15 minutes for a server that waits for others or replays its log.
+// Also shortens the grace period after a failed liveness probe: a server that does not respond ignores SIGTERM too, and its clients
+// wait until it is killed.
+void finish_probes(WorkloadModel& workload);
+
+// Call this after the checksum is computed. The list depends on the size of the ensemble, and scaling it must restart no other server.
+void name_zookeeper_members(const std::string& members, ConfigModel& config);
 
 // Requests and limits for what the resource leaves open.
 struct Amounts {

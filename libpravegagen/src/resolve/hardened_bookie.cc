@@ -163,11 +163,17 @@ void resolve_directories(const BookkeeperResource& resource, BookieModel& model)
   add(kLedgerDirectories, storage.ledger_volume_claim_template, !shared);
 }
 
+// The kernel accepts connections for a frozen JVM, so only an HTTP request shows that the bookie is alive. A user who changes the
+// HTTP server must replace the readiness probe, and gets a TCP liveness probe.
 void harden_bookie_probes(const Probes& probes, WorkloadModel& workload) {
-  workload.liveness.tcp_port = std::string(kPortName);
+  if (hardened::replaces_probe(workload, names::kBookieContainer, "readinessProbe")) {
+    workload.liveness.tcp_port = std::string(kPortName);
+  } else {
+    workload.liveness.http_port = std::string(kHttpPortName);
+    workload.liveness.http_path = "/heartbeat";
+  }
   hardened::set_timing(kBookieLiveness, probes.liveness_probe, workload.liveness);
-  workload.startup = hardened::startup(workload.liveness);
-  workload.startup->timeout_seconds.reset();
+  hardened::finish_probes(workload);
   workload.readiness.http_port = std::string(kHttpPortName);
   workload.readiness.http_path = "/api/v1/bookie/is_ready";
   hardened::set_timing(kBookieReadiness, probes.readiness_probe, workload.readiness);
@@ -229,9 +235,9 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
     resolve_configuration(workload);
   }
   workload.scratch.push_back({"logs", "/opt/bookkeeper/logs", "1Gi", ""});
-  harden_bookie_probes(value_or_empty(spec.probes), workload);
   harden_bookie_placement(spec, platform, workload);
   workload.pod_patch = hardened::pass_through(spec.pod_template, "partial PodTemplateSpec");
+  harden_bookie_probes(value_or_empty(spec.probes), workload);
   keep_root_user(spec, platform, workload);
 }
 
@@ -267,6 +273,7 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   TextMap rolling = model.config.data;
   if (option(rolling, kRecoveryDelay)) rolling.set(kRecoveryDelay, kRecoveryDelaySeconds);
   workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
+  hardened::name_zookeeper_members(links.zookeeper_members, model.config);
 
   model.autoscaler = hardened::bookie_autoscaler(platform, resource.name);
   model.port = kBookiePort;

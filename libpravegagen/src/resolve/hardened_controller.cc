@@ -41,16 +41,37 @@ TextMap controller_data(const PravegaResource& resource, const memory::Plan& pla
   return data;
 }
 
-void harden_controller_placement(const PravegaSpec& pravega, WorkloadModel& workload) {
+// By default, Kubernetes waits five minutes before it replaces a pod on a failed node. Without a controller, no segment container moves.
+Value leave_failed_nodes(Value::List tolerations) {
+  for (const std::string_view taint : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
+    const auto decides = [&](const Value& one) {
+      return (one.text_at("key").empty() || one.text_at("key") == taint) &&
+             (one.text_at("effect").empty() || one.text_at("effect") == "NoExecute");
+    };
+    if (std::ranges::any_of(tolerations, decides)) continue;
+    tolerations.push_back(Value::map({{"effect", "NoExecute"}, {"key", taint}, {"operator", "Exists"}, {"tolerationSeconds", 20}}));
+  }
+  return Value(std::move(tolerations));
+}
+
+void harden_controller_placement(const PravegaSpec& pravega, const Platform& platform, WorkloadModel& workload) {
   const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = pass_through(pravega.controller_pod_affinity, "Affinity");
+  const Value& patch = at(workload.pod_patch, "spec");
+  // A required spread could contradict the user's own rules about other pods.
+  const bool has_pod_rules = std::ranges::any_of(std::array<const Value*, 2>{&user.affinity, &at(patch, "affinity")}, [](const Value* one) {
+    return one->find("podAffinity") != nullptr || one->find("podAntiAffinity") != nullptr;
+  });
   if (user.affinity.is_null()) user.affinity = placement::apart_on_hosts(target, false);
-  // By revision, so that the pods of a roll do not count with those that they replace.
-  Value zones = placement::spread_over_zones(placement::Binding::should, target);
-  zones.set("matchLabelKeys", Value::list({"pod-template-hash"}));
-  user.topology_spread_constraints = Value::list({std::move(zones)});
+  Value::List spread;
+  if (!has_pod_rules && platform.has_nodes_for(2)) spread.push_back(placement::spread_over_hosts(placement::Binding::must, target));
+  spread.push_back(placement::spread_over_zones(placement::Binding::should, target));
+  // During a rolling update, the new pods are spread without regard to those that they replace.
+  for (Value& constraint : spread) constraint.set("matchLabelKeys", Value::list({"pod-template-hash"}));
+  user.topology_spread_constraints = Value(std::move(spread));
   user.tolerations = pass_through(pravega.controller_pod_tolerations, "[]Toleration");
+  if (patch.find("tolerations") == nullptr) user.tolerations = leave_failed_nodes(items(user.tolerations));
 }
 
 void harden_controller_pod(const PravegaResource& resource, const Platform& platform, WorkloadModel& workload) {
@@ -67,8 +88,8 @@ void harden_controller_pod(const PravegaResource& resource, const Platform& plat
   workload.pod_annotations = value_or_empty(pravega.controller_pod_annotations);
   resolve_health_probes({kControllerRestPort, names::kRestPort, controller_has_tls(resource.spec)},
                         value_or_empty(pravega.controller_probes), workload);
-  harden_controller_placement(pravega, workload);
   workload.pod_patch = pass_through(pravega.controller_pod_template, "partial PodTemplateSpec");
+  harden_controller_placement(pravega, platform, workload);
 }
 
 // With required anti-affinity, the additional pod of a rolling update may have no node. A single controller is stopped first only if that
@@ -115,6 +136,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
   model.config = {workload.name, workload.labels.object, controller_data(resource, plan, jvm, options_of_server)};
   workload.pod_annotations.set(kChecksumAnnotation, checksum({&model.config.data, &logging.data}));
+  name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
   model.names_target_ports = true;
   model.rest_port = kControllerRestPort;

@@ -109,6 +109,8 @@ void resolve_external_access(const PravegaResource& resource, SegmentStoreModel&
     ExternalServiceModel service;
     service.name = names::pod(workload.name, i);
     service.pod_name = service.name;
+    // A segment store receives containers before it is ready, and redirects clients while it stops.
+    service.publishes_not_ready = true;
     service.type = type;
     service.annotations = annotations(resource, pravega.segment_store_svc_annotations, service.name);
     service.traffic_policy = traffic_policy(pravega.segment_store_external_traffic_policy);

@@ -99,7 +99,7 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
     workload.liveness.http_path = "/v1/health/liveness";
   }
   set_timing(kLiveness, user.liveness_probe, workload.liveness);
-  workload.startup = startup(workload.liveness);
+  finish_probes(workload);
   workload.readiness.command = kube::shell(concat({"[ \"$(", ask_health(server, "", "readiness"), ")\" = true ]"}));
   set_timing(kReadiness, user.readiness_probe, workload.readiness);
 }

@@ -7,6 +7,7 @@
 #include "model/java_options.h"
 #include "model/ledgers.h"
 #include "model/placement.h"
+#include "model/scripts.h"
 #include "program/address.h"
 #include "resolve/derived_settings.h"
 #include "resolve/hardened_metrics.h"
@@ -56,15 +57,20 @@ TextMap segment_store_data(const PravegaResource& resource, const PravegaLinks& 
   return data;
 }
 
-// Over hosts it must hold: a preference alone stacks all of them on the node that a new claim with late binding is made for.
-// They hold no data, so the wrong zone is better than none.
+// Kubernetes does not reschedule a StatefulSet's pod from a failed node, so the spread over nodes and over declared zones is required. With
+// a preference, all pods can also land on the node for which a new PVC with late binding is provisioned.
 void harden_segment_store_placement(const PravegaSpec& pravega, const Platform& platform, WorkloadModel& workload) {
+  using placement::Binding;
   const Value target = placement::label_selector(workload.labels.target);
   PodPassThrough& user = workload.pass_through;
   user.affinity = pass_through(pravega.segment_store_pod_affinity, "Affinity");
-  const auto hosts = platform.has_nodes_for(workload.replicas) ? placement::Binding::must : placement::Binding::should;
-  user.topology_spread_constraints =
-      Value::list({placement::spread_over_hosts(hosts, target), placement::spread_over_zones(placement::Binding::should, target)});
+  const Value pod = Value::map({{"affinity", user.affinity}});
+  const bool by_zone = std::ranges::count_if(platform.zones, [&](const std::string& zone) {
+                         return placement::allows_zone(pod, zone) && placement::allows_zone(at(workload.pod_patch, "spec"), zone);
+                       }) > 1;
+  const bool by_node = platform.has_nodes_for(workload.replicas);
+  user.topology_spread_constraints = Value::list({placement::spread_over_hosts(by_node ? Binding::must : Binding::should, target),
+                                                  placement::spread_over_zones(by_zone ? Binding::must : Binding::should, target)});
   user.tolerations = pass_through(pravega.segment_store_pod_tolerations, "[]Toleration");
 }
 
@@ -86,10 +92,16 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   workload.termination_grace_period_seconds = kSegmentStoreGraceSeconds;
   workload.priority_class = platform.segment_store_priority;
   workload.pod_annotations = value_or_empty(pravega.segment_store_pod_annotations);
-  resolve_health_probes({kSegmentStoreRestPort, "", segment_store_has_tls(resource.spec)}, value_or_empty(pravega.segment_store_probes),
-                        workload);
-  harden_segment_store_placement(pravega, platform, workload);
   workload.pod_patch = pass_through(pravega.segment_store_pod_template, "partial PodTemplateSpec");
+  const Probes& probes = value_or_empty(pravega.segment_store_probes);
+  resolve_health_probes({kSegmentStoreRestPort, "", segment_store_has_tls(resource.spec)}, probes, workload);
+  // The writers of a frozen segment store wait until it is killed. Its containers have moved after 30 seconds.
+  const auto times_liveness = [](const Value& container) { return container.find("livenessProbe") != nullptr; };
+  if (!probes.liveness_probe && std::ranges::none_of(items(at(workload.pod_patch, {"spec", "containers"})), times_liveness)) {
+    workload.liveness.period_seconds = 5;
+    workload.liveness.failure_threshold = 6;
+  }
+  harden_segment_store_placement(pravega, platform, workload);
 }
 
 void resolve_variables(const PravegaSpec& pravega, SegmentStoreModel& model) {
@@ -168,7 +180,13 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   resolve_variables(pravega, model);
   if (has_segment_store_plugins(pravega)) model.plugins = resolve_plugins(pravega, workload);
   resolve_external_access(resource, model);
+  if (pravega.segment_store_handover.value_or(true)) {
+    static const kube::Command kHandOver = kube::shell(scripts::segment_store_pre_stop());
+    workload.pre_stop = kHandOver;
+    model.config.data.set("HANDOVER_JAR", std::string(scripts::handover_jar()));
+  }
   workload.pod_annotations.set(kChecksumAnnotation, checksum({&model.config.data, &logging.data}));
+  name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
   model.names_target_ports = true;
   model.headless_service = names::segment_store_headless(resource.name, value_or_empty(pravega.segment_store_headless_svc_name_suffix));

@@ -301,6 +301,9 @@ ZookeeperModel harden_zookeeper(const ZookeeperResource& resource, const Platfor
   resolve_config(resource, ports, model);
   resolve_commands(resource, ports.client, model);
   hardened::resolve_tls(resource, platform, model);
+  hardened::finish_probes(workload);
+  // The user may have replaced the liveness probe because its command does not work in their image.
+  if (hardened::replaces_probe(workload, names::kZookeeperContainer, "livenessProbe")) workload.startup.reset();
   restart_members_on_renewal(spec, model);
   model.size_job = size_job(resource, model, ports.client, platform);
   return model;

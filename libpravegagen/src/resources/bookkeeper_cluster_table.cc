@@ -120,7 +120,8 @@ const Table& table_of<BookkeeperClusterSpec>() {
                                                           "hardened mode you must set this field if the input has no ZookeeperCluster.",
                                                    .operator_default = "zookeeper-client:2181",
                                                    .hardened_default = kNoDefault,
-                                                   .default_note = "the client Service of the ZookeeperCluster in the same input",
+                                                   .default_note = "the members of the ZookeeperCluster in the same input, or its client "
+                                                                   "Service if it has fewer than three members or your own TLS certificate",
                                                    .zero_is_unset = true,
                                                    .alias = "zkUri|zookeeperUrl"}),
       field<&Spec::image>("image", {.doc = "Container image of the bookies. The tag is `spec.version`.", .operator_default = "{}"}),

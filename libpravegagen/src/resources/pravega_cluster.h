@@ -163,6 +163,7 @@ struct PravegaSpec {
   std::optional<Value> segment_store_additional_volumes;  // []Volume
   std::optional<PluginsSpec> plugins;
   std::optional<MetricsSpec> metrics;
+  std::optional<bool> segment_store_handover;
   std::optional<Value> controller_pod_template;     // partial PodTemplateSpec
   std::optional<Value> segment_store_pod_template;  // partial PodTemplateSpec
   std::optional<TextMap> controller_service_account_annotations;

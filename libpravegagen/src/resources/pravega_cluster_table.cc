@@ -392,7 +392,8 @@ const Table& table_of<PravegaClusterSpec>() {
           {.doc = "Address of ZooKeeper, as a comma-separated list of `host:port` entries. Every entry must include the port.",
            .operator_default = "zookeeper-client:2181",
            .hardened_default = kNoDefault,
-           .default_note = "the client Service of the ZookeeperCluster in the same input",
+           .default_note = "the members of the ZookeeperCluster in the same input, or its client Service if it has fewer than three "
+                           "members or your own TLS certificate",
            .zero_is_unset = true,
            .alias = "zkUri|zookeeperUrl"}),
       field<&PravegaClusterSpec::external_access>(

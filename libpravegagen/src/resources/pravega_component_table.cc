@@ -307,12 +307,13 @@ const Table& table_of<PravegaSpec>() {
            .omit_zero = true}),
       field<&Spec::segment_store_probes>(
           "segmentStoreProbes",
-          {.doc = "Timing of the segment stores' readiness and liveness probes.\n"
+          {.doc = "Timing of the segment stores' readiness and liveness probes. If you set only a part of the liveness probe, its period "
+                  "defaults to 15s and its failure threshold to 4.\n"
                   "In operator mode the defaults are: readiness probe after 10s, every 10s, timeout 5s, failure threshold 30; liveness "
                   "probe after 300s, every 15s, timeout 5s, failure threshold 4.",
            .operator_default = "{}",
-           .default_note = "readiness probe every 10s, timeout 5s, failure threshold 3; liveness probe every 15s, timeout 5s, failure "
-                           "threshold 4; a startup probe allows 15 minutes for the server to start",
+           .default_note = "readiness probe every 10s, timeout 5s, failure threshold 3; liveness probe every 5s, timeout 5s, failure "
+                           "threshold 6; a startup probe allows 15 minutes for the server to start",
            .omit_zero = true}),
       field<&Spec::controller_pod_tolerations>(
           "controllerPodTolerations", {.doc = "Tolerations for the controller pods.", .kubernetes = "[]Toleration", .omit_zero = true}),
@@ -337,6 +338,12 @@ const Table& table_of<PravegaSpec>() {
                                                       "`prometheus`, `statsd` or `influxdb`; `metrics: {}` selects Prometheus.",
                                                .default_note = "metrics are not configured",
                                                .extension = true}),
+      field<&PravegaSpec::segment_store_handover>(
+          "segmentStoreHandover",
+          {.doc = "Moves the segment containers of a segment store to the other ones before it stops, which shortens the pause for "
+                  "clients. The pod then takes 20 to 40 seconds longer to stop.",
+           .default_note = "true",
+           .extension = true}),
       field<&PravegaSpec::controller_pod_template>(
           "controllerPodTemplate", {.doc = "Overrides for the controller pod template, applied as a strategic merge patch; these values "
                                            "take precedence. Use it for sidecars, `nodeSelector`, `priorityClassName` and extra volumes. "

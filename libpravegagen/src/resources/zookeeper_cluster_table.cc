@@ -364,13 +364,14 @@ const Table& table_of<ZookeeperClusterSpec>() {
       field<&Spec::volume_mounts>(
           "volumeMounts",
           {.doc = "Additional volume mounts for the ZooKeeper container.", .kubernetes = "[]VolumeMount", .omit_zero = true}),
-      field<&Spec::probes>("probes",
-                           {.doc = "Timing of the ZooKeeper servers' readiness and liveness probes.\n"
-                                   "In operator mode both probes default to: after 10s, every 10s, timeout 10s, failure threshold 3.",
-                            .operator_default = "{}",
-                            .default_note = "readiness probe after 10s, every 10s, timeout 30s, failure threshold 3; liveness probe after "
-                                            "60s, every 10s, timeout 10s, failure threshold 3",
-                            .omit_zero = true}),
+      field<&Spec::probes>(
+          "probes",
+          {.doc = "Timing of the ZooKeeper servers' readiness and liveness probes.\n"
+                  "In operator mode both probes default to: after 10s, every 10s, timeout 10s, failure threshold 3.",
+           .operator_default = "{}",
+           .default_note = "readiness probe after 10s, every 10s, timeout 30s, failure threshold 3; liveness probe after "
+                           "60s, every 10s, timeout 10s, failure threshold 3; a startup probe allows 15 minutes for the server to start",
+           .omit_zero = true}),
       field<&Spec::max_unavailable_replicas>("maxUnavailableReplicas",
                                              {.doc = "`maxUnavailable` of the ZooKeeper PodDisruptionBudget; 0 is treated as 1. Keep it "
                                                      "below half of `replicas`, or a node drain can make the ensemble lose its quorum.",

@@ -112,6 +112,9 @@ constexpr FeatureHint kFeatureHints[] = {
      "configure the volume in spec.storage.journalVolumeClaimTemplate; for several volumes, list their paths in "
      "spec.options.journalDirectories"},
     {"BookkeeperClusterSpec", "indexvol|indexdisk|indexsize|indexpvc", "configure the volume in spec.storage.indexVolumeClaimTemplate"},
+    {"Probes", "startup",
+     "hardened mode generates a startup probe that allows 15 minutes; to change it, set spec.containers[].startupProbe in the pod template "
+     "override"},
     {"TLSPolicy", "enable", "to enable TLS, set controllerSecret and segmentStoreSecret in spec.tls.static instead"},
     {"Persistence", "enable", "set spec.storageType to persistence or ephemeral instead"},
     {"Ephemeral", "enable", "set spec.storageType to ephemeral or persistence instead"},

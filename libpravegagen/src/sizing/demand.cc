@@ -111,13 +111,18 @@ std::string gibibytes(std::int64_t bytes) { return decimal(bytes, kGibi) + " GiB
 Demand demand_of(const std::vector<Value>& objects, const Program& program) {
   Demand demand;
   NodesByZone zones;
+  std::vector<survival::PlacedPods> workloads;
   for (const Value& object : objects) {
     const std::string_view kind = object.text_at("kind");
-    if (kind == "StatefulSet" || kind == "Deployment") add_workload(object, replicas_of(object, objects), zones, demand);
+    if (kind == "StatefulSet" || kind == "Deployment") {
+      workloads.push_back(
+          {"", std::string(at(object, "metadata").text_at("namespace")), at(object, {"spec", "template"}), replicas_of(object, objects)});
+      add_workload(object, workloads.back().replicas, zones, demand);
+    }
     if (kind == "PersistentVolumeClaim") add_claim(at(object, "spec"), 1, demand);
     if (kind == "Service" && at(object, "spec").text_at("type") == "LoadBalancer") add(demand.load_balancers, 1);
   }
-  demand.nodes = nodes_of(zones);
+  demand.nodes = std::max(nodes_of(zones), survival::separate_workloads(workloads).nodes);
   for (const PravegaResource& resource : program.pravega) {
     demand.containers.push_back({resource.name, segment_containers(value_or_empty(resource.spec.pravega))});
   }

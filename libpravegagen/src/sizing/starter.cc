@@ -86,10 +86,11 @@ $store_java    options:
       controller.container.count: "$containers"
       controller.retention.bucket.count: "$buckets"   # Four per controller. It cannot change after the first start.
       # A ledger is spread across ensemble.size bookies. Each entry is written to write.quorum.size of them,
-      # and the write is acknowledged when ack.quorum.size bookies have stored it.
+      # and the write is acknowledged when ack.quorum.size bookies have stored it. With a smaller ack quorum,
+      # the entries for one slow bookie can exhaust the memory of the segment stores.
       bookkeeper.ensemble.size: "$copies"
       bookkeeper.write.quorum.size: "$copies"
-      bookkeeper.ack.quorum.size: "$acknowledged"
+      bookkeeper.ack.quorum.size: "$copies"
 $ledger_size    # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
     longtermStorage:
 $storage)";
@@ -166,7 +167,6 @@ constexpr SizeRow kSizeRows[] = {
     {"containers", {"1", "8", "16"}},
     {"buckets", {"4", "8", "8"}},
     {"copies", {"1", "2", "3"}},
-    {"acknowledged", {"1", "2", "2"}},
     {"ledger_size", {"", kLargeLedgers, kLargeLedgers}},
     {"long_term", {"10Gi", "100Gi", "1Ti"}},
     {"long_term_access",

@@ -4,6 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "resources/limits.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -48,6 +50,9 @@ class Judge {
         find(title_of(object->kind, object->name), trouble);
         if (!trouble.replace_if.empty()) out_.findings.back().repair = replace_command(*object);
       }
+    }
+    for (const ObservedObject* object : members_.objects) {
+      if (object->workload && object->component == Component::zookeeper) add_held_up_members(*object);
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
     out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
@@ -111,6 +116,35 @@ class Judge {
       find(title, {Weight::note, "Held",
                    counted(old, workload.current, "stays", "stay") + " on an old revision because rollingUpdate.partition is " +
                        std::to_string(workload.held)});
+    }
+  }
+
+  [[nodiscard]] const ObservedObject* member(std::string_view kind, std::string_view name) const {
+    const auto found =
+        std::ranges::find_if(members_.objects, [&](const ObservedObject* one) { return one->kind == kind && one->name == name; });
+    return found == members_.objects.end() ? nullptr : *found;
+  }
+
+  // With OrderedReady, Kubernetes creates a pod only while all earlier ones are ready. A member that has its volume does not depend on
+  // that order, and the StatefulSet adopts a copy of another pod.
+  void add_held_up_members(const ObservedObject& set) {
+    const auto is_stuck = [](const Trouble& trouble) { return trouble.weight == Weight::blocks || !trouble.replace_if.empty(); };
+    const ObservedObject* blocker = nullptr;
+    for (std::int32_t ordinal = 0; ordinal < std::min<std::int64_t>(set.workload->wanted, limits::kZookeeperServers); ++ordinal) {
+      const std::string name = names::pod(set.name, ordinal);
+      if (const ObservedObject* pod = member("Pod", name)) {
+        if (blocker == nullptr && std::ranges::any_of(pod->troubles, is_stuck)) blocker = pod;
+      } else if (blocker != nullptr && member("PersistentVolumeClaim", "data-" + name) != nullptr) {
+        const std::string& source = out_.ready_pods.empty() ? blocker->name : out_.ready_pods.front();
+        const std::string in_namespace = out_.cluster.namespace_.empty() ? "" : " -n " + out_.cluster.namespace_;
+        out_.findings.insert(
+            out_.findings.begin(),
+            {"Pod/" + name,
+             {Weight::blocks, "HeldUp", "Kubernetes does not recreate this member until " + blocker->name + " is ready", "To start it now"},
+             concat({"kubectl get pod ", source, in_namespace, " -o yaml | sed -e 's/", source, "$/", name,
+                     "/' -e '/^  nodeName:/d' -e '/pod-index:/d' | kubectl create -f -"}),
+             false});
+      }
     }
   }
 

@@ -40,6 +40,7 @@ struct Finding {
   std::string object;  // "Pod/bk-bookie-2"
   Trouble trouble;
   std::string repair = {};  // The command that repairs the pod if Trouble::replace_if is true.
+  bool deletes_claims = true;
 };
 
 struct Condition {

@@ -45,7 +45,8 @@ void append_findings(std::string& out, const std::vector<Finding>& findings, Wei
     if (!finding.trouble.message.empty()) out.append(": ").append(printable(finding.trouble.message));
     out += "\n";
     if (finding.repair.empty()) continue;
-    out.append("               ").append(finding.trouble.replace_if).append(", run: ").append(printable(finding.repair)).append("\n");
+    out.append("               ").append(finding.trouble.replace_if).append(", run: ").append(printable(finding.repair));
+    out.append(finding.deletes_claims ? "  # deletes the PVCs of the pod\n" : "\n");
   }
   if (count > kMostFindings) out.append("               and ").append(std::to_string(count - kMostFindings)).append(" more\n");
 }

@@ -17,7 +17,7 @@ namespace pvg {
 
 namespace {
 
-constexpr std::string_view kIfVolumeLost = "If the volume or its node is permanently lost";
+constexpr std::string_view kIfVolumeLost = "If the volume itself is permanently lost";
 constexpr std::string_view kIfDataInvalid =
     "If the log shows an invalid cookie or damaged data files, no volume is full, and ZooKeeper has its data";
 
@@ -231,9 +231,12 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   const Value* owner = controller_of(tree);
   if (owner != nullptr && owner->text_at("kind") == "Job") return;
   if (owner != nullptr && owner->text_at("kind") == "StatefulSet" && is_on_lost_node(tree)) {
+    const std::string_view node = text_at(tree, "spec.nodeName");
     out.troubles = {
         {is_going ? Weight::blocks : Weight::waits, "NodeLost",
-         "node " + std::string(text_at(tree, "spec.nodeName")) + " does not respond, and the pod is not recreated until it does",
+         concat({"node ", node,
+                 " does not respond, so the pod is not recreated; bring the node back, or shut it down and run `kubectl delete node ", node,
+                 "`, which keeps the PVCs"}),
          kIfVolumeLost}};
   }
   ObservedPod pod;

@@ -23,4 +23,20 @@ struct PlacementFacts {
 // A PodTemplateSpec as a value.
 [[nodiscard]] PlacementFacts placement_facts(const Value& pod_template, const std::vector<std::string>& declared_zones = {});
 
+struct PlacedPods {
+  std::string title;
+  std::string namespace_;
+  Value pod_template;
+  std::int64_t replicas = 0;
+};
+
+// Workloads that cannot share any node with each other, and the number of nodes that they need together.
+struct SeparateWorkloads {
+  std::vector<std::string> titles;
+  std::int64_t nodes = 0;
+};
+
+// Returns the group that needs the most nodes, among those that a user's anti-affinity creates. It is empty if there is none.
+[[nodiscard]] SeparateWorkloads separate_workloads(const std::vector<PlacedPods>& workloads);
+
 }  // namespace pvg::survival

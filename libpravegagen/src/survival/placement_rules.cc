@@ -17,14 +17,17 @@ bool needs_extra_pod(const kube::Deployment& deployment) {
   return deployment.max_unavailable.value_or(deployment.replicas.value_or(1) / 4) == 0;
 }
 
-void check_workload_placement(const RunConfig& config, const Platform& platform, const Node& node, Diagnostics& diagnostics) {
+void check_workload_placement(const RunConfig& config, const Platform& platform, const Node& node, std::vector<PlacedPods>& workloads,
+                              Diagnostics& diagnostics) {
   const auto* set = std::get_if<kube::StatefulSet>(&node.object);
   const auto* deployment = std::get_if<kube::Deployment>(&node.object);
   if (set == nullptr && deployment == nullptr) return;
   const kube::PodTemplate& pod = set != nullptr ? set->pod : deployment->pod;
   const std::int32_t replicas = (set != nullptr ? set->replicas : deployment->replicas).value_or(1);
-  const PlacementFacts facts = placement_facts(pod.merged.is_null() ? kube::pod_template_value(pod) : pod.merged, platform.zones);
   const std::string title = concat({kube::kind(node.object), "/", kube::metadata(node.object).name});
+  workloads.push_back(
+      {title, kube::metadata(node.object).namespace_, pod.merged.is_null() ? kube::pod_template_value(pod) : pod.merged, replicas});
+  const PlacementFacts facts = placement_facts(workloads.back().pod_template, platform.zones);
   const auto warn = [&](Code code, std::string_view field, std::string message, std::string hint) {
     diagnostics.add(
         diagnostic_at(*config.document, Severity::warning, code, FieldPath{"spec"} / field, std::move(message), std::move(hint)));
@@ -62,7 +65,14 @@ void check_workload_placement(const RunConfig& config, const Platform& platform,
 
 void check_placement(const RunConfig& config, const Platform& platform, const Graph& graph, Diagnostics& diagnostics) {
   if (config.document == nullptr || (!platform.nodes && platform.zones.empty())) return;
-  for (const Node& node : graph.nodes) check_workload_placement(config, platform, node, diagnostics);
+  std::vector<PlacedPods> workloads;
+  for (const Node& node : graph.nodes) check_workload_placement(config, platform, node, workloads, diagnostics);
+  const SeparateWorkloads separate = platform.nodes ? separate_workloads(workloads) : SeparateWorkloads();
+  if (separate.nodes <= platform.nodes.value_or(0)) return;
+  diagnostics.add(diagnostic_at(*config.document, Severity::warning, Code::unschedulable, {"spec", "nodes"},
+                                concat({"the pods of ", join(separate.titles, " and "), " cannot share nodes, and need ",
+                                        std::to_string(separate.nodes), " in total; some of them stay Pending"}),
+                                "add nodes, reduce the replica counts, or make the anti-affinity rule a preference"));
 }
 
 }  // namespace pvg::survival

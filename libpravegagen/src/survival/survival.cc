@@ -170,18 +170,21 @@ Row judge(const Stack& stack, Lost lost, std::int32_t number) {
   const auto can_move = [&](const Pods& pods) {
     return damage.elsewhere && (row.lost != Lost::zone || pods.allowed_zones == 0 || pods.allowed_zones > row.count);
   };
-  const Answer stores = count_stateless(stack.segment_stores, damage.stores, Rule::segment_stores, can_move(stack.segment_stores),
-                                        damage.stores > 0 ? told : silent);
+  const Answer stores = count_stateless(stack.segment_stores, damage.stores, Rule::segment_stores,
+                                        stack.reschedules_stores && can_move(stack.segment_stores), damage.stores > 0 ? told : silent);
   const Answer controllers = count_stateless(stack.controllers, damage.controllers, Rule::controllers, can_move(stack.controllers),
                                              damage.controllers > 0 ? told : silent);
   row.take_over = worst(worst(worst(ledgers.new_ones, ledgers.recovered), ensemble.works), worst(stores, controllers));
   row.writes = worst(worst(ledgers.new_ones, ensemble.works), worst(stores, controllers));
   row.reads = worst(worst(ledgers.readable, ensemble.works), worst(stores, controllers));
+  if (stack.ledgers.write_quorum - damage.copies < stack.ledgers.ack_quorum) row.pause = Pause::write_timeout;
   if (damage.stores > 0) {
+    row.pause = controllers == Answer::pauses ? Pause::rescheduling : Pause::failover;
     // The containers of the lost segment stores are served again when others have opened them.
     row.writes = worst(row.writes, row.take_over);
     row.reads = worst(row.reads, row.take_over);
   }
+  if (row.writes <= Answer::unknown) row.pause = Pause::none;
   row.data_when_gone = worst(ledgers.readable, ensemble.remembers);
   return row;
 }

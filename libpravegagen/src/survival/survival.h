@@ -33,13 +33,23 @@ struct Stack {
   std::int32_t zones = 0;    // 0: not declared
   std::optional<std::int32_t> nodes;
   bool is_standalone = false;  // It is only a ZooKeeper ensemble, without bookies, segment stores and controllers.
+  // Kubernetes does not recreate a StatefulSet's pod on a failed node. Released versions assumed that it does, so an assertion that
+  // holds only under this assumption causes a warning and not an error.
+  bool reschedules_stores = false;
 };
 
 enum class Lost : std::uint8_t { bookie, zookeeper_member, segment_store, controller, node, zone };
 
-// pauses: all pods of a component without data may be lost, and it goes on when Kubernetes has made them anew
-// elsewhere.
+// pauses: all controllers may be lost, and service resumes when Kubernetes has rescheduled them.
 enum class Answer : std::uint8_t { no, unknown, pauses, yes };
+
+// The longest thing that writes wait for, if they continue.
+enum class Pause : std::uint8_t {
+  none,
+  write_timeout,  // Too few bookies of a write quorum remain to acknowledge an entry.
+  failover,       // The containers of a segment store move.
+  rescheduling,   // Kubernetes must first start a controller on another node.
+};
 
 // What was counted. `left` must be at least `need`.
 enum class Rule : std::uint8_t {
@@ -71,6 +81,7 @@ struct Row {
   std::int32_t count = 0;
   // While they are down.
   Answer writes = Answer::yes;
+  Pause pause = Pause::none;
   Answer reads = Answer::yes;
   Answer take_over = Answer::yes;       // another segment store opens the containers of one that is lost
   Answer data_when_down = Answer::yes;  // acknowledged data is there when they are back

@@ -225,6 +225,9 @@ class Reporter {
   void error(Code code, const FieldPath& path, std::string message, std::string hint) {
     diagnostics_.add(diagnostic_at(document_, Severity::error, code, path, std::move(message), std::move(hint)));
   }
+  void warning(Code code, const FieldPath& path, std::string message, std::string hint) {
+    diagnostics_.add(diagnostic_at(document_, Severity::warning, code, path, std::move(message), std::move(hint)));
+  }
 
  private:
   const Document& document_;
@@ -267,6 +270,15 @@ void check_promise(const Promise& promise, const NamedStack& named, Reporter& re
   if (is_unclear(promise, named, reporter)) return;
   const Row row = judge(named.stack, promise.lost, promise.count);
   if (is_kept(promise, row)) return;
+  Stack lenient = named.stack;
+  lenient.reschedules_stores = true;
+  if (is_kept(promise, judge(lenient, promise.lost, promise.count))) {
+    reporter.warning(Code::promise_broken, promise.path,
+                     cluster_text(named) + " may stop accepting writes if it loses " + loss_text(promise.lost, promise.count) +
+                         ": all segment stores may run there, and Kubernetes does not reschedule a StatefulSet's pods from a failed node",
+                     advice(promise, named.stack));
+    return;
+  }
   if (std::none_of(row.checks.begin(), row.checks.end(), [&](const Check& c) { return matters(promise, c); })) {
     reporter.error(
         Code::promise_unclear, promise.path,

@@ -40,6 +40,16 @@ std::string_view answer_text(Answer answer) {
   return {};
 }
 
+std::string_view pause_text(const Row& row) {
+  switch (row.pause) {
+    case Pause::write_timeout: return "timeout";
+    case Pause::failover: return "failover";
+    case Pause::rescheduling: return "rescheduling";
+    case Pause::none: break;
+  }
+  return row.writes <= Answer::unknown ? "-" : "none";
+}
+
 std::string_view data_text(Answer answer) {
   if (answer == Answer::no) return "may be lost";
   return answer == Answer::unknown ? "unknown" : "kept";
@@ -122,7 +132,9 @@ std::string check_text(const Check& check) {
       return (check.holds() ? "the latest metadata would remain on at least " + loss_text(Lost::zookeeper_member, check.left)
                             : std::string("the latest metadata might be stored only on failed ZooKeeper members")) +
              " (the ZooKeeper quorum is " + text(check.total) + ")";
-    case Rule::segment_stores: return stateless_text(check, "segment stores", "clients cannot read or write until one is back");
+    case Rule::segment_stores:
+      return stateless_text(check, "segment stores",
+                            "clients cannot read or write until one is back; a pod on a failed node is not rescheduled");
     case Rule::controllers:
       return stateless_text(check, "controllers", "existing writers continue; new clients and failover wait until one is back");
     default: return rack_text(check);
@@ -138,7 +150,7 @@ struct Group {
 };
 
 bool same_answers(const Row& a, const Row& b) {
-  return a.lost == b.lost && a.writes == b.writes && a.reads == b.reads && a.take_over == b.take_over &&
+  return a.lost == b.lost && a.writes == b.writes && a.pause == b.pause && a.reads == b.reads && a.take_over == b.take_over &&
          a.data_when_down == b.data_when_down && a.data_when_gone == b.data_when_gone;
 }
 
@@ -161,7 +173,7 @@ std::string group_text(const Group& group) {
 
 // Columns as wide as their widest cell.
 std::string table(const std::vector<std::vector<std::string>>& lines) {
-  std::array<std::size_t, 6> widths{};
+  std::array<std::size_t, 7> widths{};
   for (const auto& line : lines) {
     for (std::size_t i = 0; i < line.size(); ++i) widths[i] = std::max(widths[i], line[i].size());
   }
@@ -216,20 +228,23 @@ std::string legend_text(bool has_pravega) {
       "  data (permanent)  Whether acknowledged data is kept if the failed pods and their volumes are lost permanently.\n";
   if (!has_pravega) return out + "The analysis does not cover memory or disk capacity.\n";
   return out +
-         "\"pauses\" means that all segment stores or all controllers may fail, and service resumes when Kubernetes reschedules them.\n"
+         "  write pause       What writes wait for. \"timeout\" is bookkeeper.write.timeout.milliseconds, if a bookie stops responding.\n"
+         "                    \"failover\" takes about 40 seconds, but 3 minutes for a default client if a node is unreachable.\n"
+         "                    \"rescheduling\" means that a controller must first start on another node.\n"
+         "\"pauses\" means that all controllers may fail, and service resumes when Kubernetes reschedules them.\n"
          "The analysis does not cover memory, disk capacity or long-term storage.\n";
 }
 
 std::string stack_text(const NamedStack& named) {
   const std::vector<Group> groups = grouped(judge_all(named.stack));
   std::vector<std::vector<std::string>> lines;
-  lines.push_back({"failure of", "writes", "reads", "failover", "data (temporary)", "data (permanent)"});
+  lines.push_back({"failure of", "writes", "reads", "failover", "data (temporary)", "data (permanent)", "write pause"});
   std::string arithmetic;
   for (const Group& group : groups) {
     const Row& row = group.row;
     lines.push_back({group_text(group), std::string(answer_text(row.writes)), std::string(answer_text(row.reads)),
                      std::string(answer_text(row.take_over)), std::string(data_text(row.data_when_down)),
-                     std::string(data_text(row.data_when_gone))});
+                     std::string(data_text(row.data_when_gone)), std::string(pause_text(row))});
     arithmetic += "  Failure of " + loss_text(row.lost, row.count) + "\n";
     for (const Check& check : row.checks) {
       arithmetic += std::string(check.holds() ? "    ok     " : check.anew ? "    pause  " : "    FAIL   ") + check_text(check) + "\n";
@@ -237,7 +252,10 @@ std::string stack_text(const NamedStack& named) {
   }
   constexpr std::ptrdiff_t kFailoverColumn = 3;
   if (named.stack.is_standalone) {
-    for (std::vector<std::string>& line : lines) line.erase(line.begin() + kFailoverColumn);
+    for (std::vector<std::string>& line : lines) {
+      line.pop_back();
+      line.erase(line.begin() + kFailoverColumn);
+    }
   }
   return heading(named) + "\n" + table(lines) + "\nDetails\n" + arithmetic;
 }
@@ -284,14 +302,16 @@ Value value_of(const Row& row) {
                                  {"holds", check.holds()},
                                  {"text", check_text(check)}}));
   }
-  return Value::map({{"lost", noun(row.lost).key},
-                     {"count", row.count},
-                     {"down", Value::map({{"writes", answer_text(row.writes)},
-                                          {"reads", answer_text(row.reads)},
-                                          {"takeOver", answer_text(row.take_over)},
-                                          {"data", data_text(row.data_when_down)}})},
-                     {"lostForGood", Value::map({{"data", data_text(row.data_when_gone)}})},
-                     {"arithmetic", Value(std::move(checks))}});
+  Value out = Value::map({{"lost", noun(row.lost).key},
+                          {"count", row.count},
+                          {"down", Value::map({{"writes", answer_text(row.writes)},
+                                               {"reads", answer_text(row.reads)},
+                                               {"takeOver", answer_text(row.take_over)},
+                                               {"data", data_text(row.data_when_down)}})},
+                          {"lostForGood", Value::map({{"data", data_text(row.data_when_gone)}})},
+                          {"arithmetic", Value(std::move(checks))}});
+  if (row.pause != Pause::none) out.set("writePause", pause_text(row));
+  return out;
 }
 
 std::string text_of(const std::vector<NamedStack>& stacks) {

@@ -98,5 +98,5 @@ class StartScripts(unittest.TestCase):
         self.put("password", b'se"cret\n')
         self.start(STORES, ["true"], PRAVEGA_SEGMENTSTORE_OPTS="-Dfilesystem.root=other -Dbookkeeper.zkMetadataPath=/own -Dx='a b' "
                    "-Dpravegaservice.secureZK=true -Dpravegaservice.zk.connect.security.tls.trustStore.pwd.location=password")
-        self.assertRegex((self.root / "arguments").read_text(), r"client.secure=true .* -server zk-client:2181 stat /pravega/pv/own$")
+        self.assertRegex((self.root / "arguments").read_text(), r"client.secure=true .* -server zk-0.zk-headless:2181,\S+ stat /pravega/pv/own$")
         self.assertEqual((self.root / "input").read_text(), '"-Dzookeeper.ssl.trustStore.password=se\\"cret"\n')

@@ -177,7 +177,7 @@ def memory_shares(component, variable):
 
 
 def address(component, variable, target, role, text):
-    host = config(component)[variable].split(":")[0]
+    host = config(component)[variable].split(":")[0].split(".")[-1]  # A member is named POD.SERVICE.
     return text if host == render()[target][role]["metadata"]["name"] else host
 
 
@@ -250,13 +250,14 @@ def prose_defaults():
     both_servers = properties() | properties(component="controller")
     options = [f"`{key}={both_servers[key]}`" for key in ("bookkeeper.ensemble.size", "bookkeeper.write.quorum.size", "bookkeeper.ack.quorum.size",
                                                           "pravegaservice.container.count", "controller.container.count")]
-    zookeeper_uri = "the client Service of the ZookeeperCluster in the same input"
+    zookeeper_uri = ("the members of the ZookeeperCluster in the same input, or its client Service if it has fewer than three members or your own "
+                     "TLS certificate")
     no_tls, no_metrics = "TLS is disabled", "metrics are not configured"
     certificates = {PK + ".tls.static": {"controllerSecret": "controller", "segmentStoreSecret": "store"}}
     node_port = EXTERNAL | {PK + ".externalAccess.type": "NodePort"}
     texts = {
-        PK + ".zookeeperUri": address("controller", "ZK_URL", "zookeeper", "service", zookeeper_uri),
-        BK + ".zookeeperUri": address("bookie", "ZK_URL", "zookeeper", "service", zookeeper_uri),
+        PK + ".zookeeperUri": address("controller", "ZK_URL", "zookeeper", "headlessService", zookeeper_uri),
+        BK + ".zookeeperUri": address("bookie", "ZK_URL", "zookeeper", "headlessService", zookeeper_uri),
         PK + ".bookkeeperUri": address("segmentStore", "WAIT_FOR", "bookie", "headlessService",
                                        "the headless Service of the BookkeeperCluster in the same input"),
         PRAVEGA + ".options": f"{', '.join(options[:-1])} and {options[-1]}, each unless you set it",

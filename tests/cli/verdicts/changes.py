@@ -86,6 +86,7 @@ def known_changes():
     yield spec(PV, "version", "0.12.0"), "PVG1904", "forbidden"
     yield spec(ZK, "config/additionalConfig/dataLogDir", "/data/log"), "PVG1903", "dataLoss"
     yield spec(ZK, "persistence/dataLogVolumeClaimTemplate", {}), "PVG1903", "dataLoss"
+    yield spec(ZK, "pod/nodeSelector", {"topology.kubernetes.io/zone": "b"}), "PVG1920", "uncertain"
     yield spec(ZK, "storageType", "ephemeral"), "PVG1902", "dataLoss"
     yield spec(ZK, "replicas", 3), "PVG1905", "prefersPlan"
     yield spec(ZK, "replicas", 1), "PVG1905", "forbidden"

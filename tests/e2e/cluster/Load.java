@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * Writes numbered events, verifies the order and content of each, and truncates the verified part of the stream. It prints its progress
- * as JSON. load.py sets the system properties. The file /tmp/enough ends the writer early.
+ * as JSON. load.py sets the system properties. The file that the property `enough` names ends the writer early.
  */
 public class Load {
     static final int KEYS = 64;
@@ -28,12 +28,15 @@ public class Load {
     static final long WARM_UP_NANOS = 4_000_000_000L;
     static final String STREAM = System.getProperty("stream");
     static final int EVENT_BYTES = Integer.getInteger("event_bytes", 10240);
-    static final long BYTES_PER_SECOND = Long.getLong("rate", 0) << 20; // 0 is unlimited.
+    static final long BYTES_PER_SECOND = Long.getLong("bytes_per_second", Long.getLong("rate", 0) << 20); // 0 is unlimited.
     static final int WINDOW_BYTES = Integer.getInteger("window", 64) << 20; // The limit for unacknowledged events.
     static final long READER_LAG = Long.getLong("lag", 0) << 20;
     static final long STALL_NANOS = Long.getLong("stall", 90) * 1_000_000_000;
-    static final String ONLY = System.getProperty("only", ""); // "write" or "read"
-    static final ClientConfig CONFIG = ClientConfig.builder().controllerURI(URI.create(System.getProperty("controller"))).build();
+    static final String ONLY = System.getProperty("only", ""); // "write", "read", or "verify" for both without truncation
+    static final ClientConfig CONFIG =
+            ClientConfig.builder().controllerURI(URI.create(System.getProperty("controller"))).trustStore(System.getenv("CA_FILE")).build();
+    static final EventWriterConfig WRITER = Boolean.getBoolean("default_retries") ? EventWriterConfig.builder().build()
+            : EventWriterConfig.builder().retryAttempts(1000).maxBackoffMillis(1000).build();
 
     static final byte[] pool = new byte[EVENT_BYTES + PATTERNS];
     // Event N has the routing key N % KEYS. These arrays count the events of each key.
@@ -41,6 +44,7 @@ public class Load {
     static final AtomicLongArray verified = new AtomicLongArray(KEYS);
     static final AtomicLongArray latencies = new AtomicLongArray(60_000); // A histogram in milliseconds.
     static final AtomicLong longestWait = new AtomicLong();
+    static final AtomicLong recentWait = new AtomicLong(); // The longest wait since the previous line of progress.
     static volatile long total = (Long.getLong("mebibytes", 0) << 20) / EVENT_BYTES;
     static volatile long sent;
     static volatile long began;
@@ -56,8 +60,7 @@ public class Load {
     }
 
     static Void write(EventStreamClientFactory factory) throws InterruptedException {
-        var writer = factory.createEventWriter(STREAM, new ByteBufferSerializer(),
-                EventWriterConfig.builder().retryAttempts(1000).maxBackoffMillis(1000).build());
+        var writer = factory.createEventWriter(STREAM, new ByteBufferSerializer(), WRITER);
         Semaphore window = new Semaphore(Math.min(WINDOW_BYTES / EVENT_BYTES, 100_000));
         began = System.nanoTime();
         for (long number = 0, due = began; number < total; number++) {
@@ -75,6 +78,7 @@ public class Load {
                 if (error != null) finish("a write failed: " + error);
                 long now = lastAcknowledgement = System.nanoTime();
                 longestWait.accumulateAndGet(now - start, Math::max);
+                recentWait.accumulateAndGet(now - start, Math::max);
                 if (start - began > WARM_UP_NANOS) latencies.incrementAndGet((int) Math.min((now - start) / 1_000_000, latencies.length() - 1));
                 acknowledged.incrementAndGet(key);
                 window.release();
@@ -119,9 +123,11 @@ public class Load {
         long samples = IntStream.range(0, p99).mapToLong(latencies::get).sum();
         for (long slower = 0; p99 > 0 && slower <= samples / 100;) slower += latencies.get(--p99);
         System.out.printf("load: {\"state\": \"%s\", \"seconds\": %.1f, \"written_mib\": %d, \"verified_mib\": %d, \"p99_ms\": %d, "
-                + "\"longest_wait\": %.1f, \"acknowledged\": %s}%n", state.replaceAll("[\"\\\\\\s]", " "),
+                + "\"longest_wait\": %.1f, \"sample\": {\"time\": %d, \"wait\": %.1f, \"written\": %d, \"verified\": %d}, \"acknowledged\": %s}%n",
+                state.replaceAll("[\"\\\\\\s]", " "),
                 Math.max(lastAcknowledgement - began, 0) / 1e9, Math.round(complete(acknowledged) * EVENT_BYTES / 1048576.0),
-                Math.round(complete(verified) * EVENT_BYTES / 1048576.0), p99 + 1, longestWait.get() / 1e9, acknowledged);
+                Math.round(complete(verified) * EVENT_BYTES / 1048576.0), p99 + 1, longestWait.get() / 1e9,
+                System.currentTimeMillis() / 1000, recentWait.getAndSet(0) / 1e9, complete(acknowledged), complete(verified), acknowledged);
     }
 
     static synchronized void finish(String state) {
@@ -145,13 +151,13 @@ public class Load {
         for (int key = 0; key < counts.length; key++) acknowledged.set(key, Long.parseLong(counts[key]));
         StreamManager streams = StreamManager.create(CONFIG);
         streams.createScope("load");
-        streams.createStream("load", STREAM, StreamConfiguration.builder().scalingPolicy(ScalingPolicy.fixed(4)).build());
+        streams.createStream("load", STREAM, StreamConfiguration.builder().scalingPolicy(ScalingPolicy.fixed(Integer.getInteger("segments", 4))).build());
         EventStreamClientFactory factory = EventStreamClientFactory.withScope("load", CONFIG);
         if (!ONLY.equals("read")) start(() -> write(factory));
         if (!ONLY.equals("write")) start(() -> read(factory));
         if (ONLY.isEmpty()) start(() -> truncate(streams));
         for (long progress = -1, changed = 0;; Thread.sleep(1000)) {
-            if (new File("/tmp/enough").exists()) total = sent;
+            if (new File(System.getProperty("enough", "/tmp/enough")).exists()) total = sent;
             if (complete(acknowledged) >= total
                     && (ONLY.equals("write") || IntStream.range(0, KEYS).allMatch(key -> verified.get(key) >= acknowledged.get(key)))) finish("done");
             long now = complete(acknowledged) + complete(verified);

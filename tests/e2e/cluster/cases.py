@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 import credentials
 import gallery
+import handover
 import moves
 from cluster import Cluster, Failed, Stack, path_of, timed, wait_until
 from pages import Typist, blocks
@@ -192,7 +193,9 @@ ALL = {
     "operators": Case(moves.from_operators, 2),
     "update": Case(functools.partial(moves.update, commit="eb6d549")),
     "update-69744f7": Case(functools.partial(moves.update, commit="69744f7")),
-    "update-06c057b4": Case(functools.partial(moves.update, commit="06c057b4", restarts_zookeeper=False)),
+    "update-06c057b4": Case(functools.partial(moves.update, commit="06c057b4")),
+    "update-51a3a2b1": Case(functools.partial(moves.update, commit="51a3a2b1")),
+    "update-without-plan": Case(functools.partial(moves.update, commit="51a3a2b1", by_plan=False)),
     "upgrades": Case(moves.upgrades, 1),
     "fewer": Case(moves.fewer, 2),
     "other-volumes": Case(moves.other_volumes, 2),
@@ -203,6 +206,7 @@ ALL = {
     **cases_of_modules(),
 }
 SHIPPED = {**{name: ALL[name] for name in ("laptop", "tls", "token-plugin", "load", "clients")},
+           "handover": Case(functools.partial(handover.releases, versions=("0.13.0",)), 1),
            **{name: Case(functools.partial(gallery.serves, name=name), gallery.ENTRIES[name].nodes)
               for name in ("users", "amazon", "azure", "google", "hdfs")}}
 ALL |= {f"shipped-{name}": Case(functools.partial(with_shipped_pravega, case.run), case.nodes) for name, case in SHIPPED.items()}

@@ -74,6 +74,10 @@ def own_certificates(around: Surroundings) -> None:
 
 def users(around: Surroundings) -> None:
     own_certificates(around)
+    passwords(around)
+
+
+def passwords(around: Surroundings) -> None:
     page = (HERE.parents[2] / "docs/secrets.md").read_text()
     (program,) = re.findall(r"(?s)```python\n(# user\.py\n.*?)```", page)
     line = subprocess.run(["python3", "-c", program, USER, "prn::*,READ_UPDATE"], check=True, input=USERS_PASSWORD, stdout=subprocess.PIPE, text=True).stdout
@@ -82,7 +86,7 @@ def users(around: Surroundings) -> None:
     token = base64.b64encode(f"{USER}:{USERS_PASSWORD}".encode()).decode()
     around.apply(secret("users", {"userdata.txt": line}), secret("controller-token", {"controllerauthdata.txt": as_documented}),
                  secret("segment-store-token", {**key, "pravega.client.auth.method": "Basic", "pravega.client.auth.token": token}))
-    around.stack.variables.update(CLIENT_USER=USER, CLIENT_PASSWORD=USERS_PASSWORD)
+    around.stack.variables.update(CLIENT_USER=USER, CLIENT_PASSWORD=USERS_PASSWORD, pravega_client_auth_method="Basic", pravega_client_auth_token=token)
 
 
 def issuer(around: Surroundings) -> None:

@@ -1,13 +1,15 @@
 """Sustained writes on volumes that enforce their declared size."""
 from __future__ import annotations
 
+import contextlib
 import itertools
 import json
 import pathlib
+import subprocess
 import time
 from collections.abc import Callable, Sequence
 
-from cluster import HERE, Cluster, Failed, Stack, Store, timed
+from cluster import HERE, Cluster, Failed, K, Stack, Store, timed
 from health import claims_of, options
 from moves import BK, PV, TWO_COPIES, ZK, Owner
 from prometheus import Object
@@ -31,24 +33,54 @@ SMALL_VOLUMES = {**volume_sizes(journal="768Mi", ledger="2Gi"), **containers(8),
 
 
 class Client:
-    """A pod that runs Load.java. The keyword arguments are its system properties. `acknowledged` is the result of an earlier writer."""
+    """Runs Load.java in a pod, or outside the cluster if the stack has an address for that.
 
-    def __init__(self, stack: Stack, acknowledged: Sequence[int] = (), **properties: object) -> None:
+    The keyword arguments are its system properties. `acknowledged` is the result of an earlier writer, and `pod` has more fields of the pod.
+    """
+
+    def __init__(self, stack: Stack, acknowledged: Sequence[int] = (), pod: Object | None = None, **properties: object) -> None:
         self.stack, self.name = stack, f"load-{next(NUMBERS)}"
-        stack.kubectl("create", "configmap", self.name, f"--from-file={Store(print).compiled(HERE / 'Load.java', 'client')}")
-        properties = {"stream": self.name, "controller": f"tcp://{stack.controller}:9090", "org.slf4j.simpleLogger.defaultLogLevel": "error", **properties}
+        self.file = stack.cluster.state / self.name
+        store = Store(print)
+        classes = store.compiled(HERE / "Load.java", "client")
+        controller = f"{'tls' if stack.trusts else 'tcp'}://{stack.outside or f'{stack.controller}:9090'}"
+        properties = {"stream": self.name, "controller": controller, "org.slf4j.simpleLogger.defaultLogLevel": "error", **properties}
         # The optimizing compiler pays off only in a long run.
-        level = 4 if properties.get("mebibytes", 0) > 2048 else 1
-        script = f'exec java -XX:TieredStopAtLevel={level} -Xverify:none -XX:+UseSerialGC -Xmn256m -Xmx1g -cp "/classes:$(cat /opt/classpath)" "$@"'
-        command = ["bash", "-c", script, "load", *(f"-D{key}={value}" for key, value in properties.items()), "Load", *map(str, acknowledged)]
-        container = {"name": "load", "image": "test/client:1", "command": command, "resources": {"requests": {"cpu": "100m"}},
-                     "volumeMounts": [{"name": "classes", "mountPath": "/classes"}]}
+        level = 4 if properties.get("mebibytes", 0) > 2048 and "bytes_per_second" not in properties else 1
+        words = [f"-XX:TieredStopAtLevel={level}", "-Xverify:none", "-XX:+UseSerialGC", "-Xmn256m", "-Xmx1g",
+                 *(f"-D{key}={value}" for key, value in properties.items()), "Load", *map(str, acknowledged)]
+        if stack.outside:
+            with self.file.open("w") as log:  # The process ends with the cluster.
+                subprocess.Popen([K, "--sh", "java", f"-Denough={self.file}.enough", "-cp", f"{classes}:{store.classpath('client')}", *words],
+                                 stdout=log, stderr=log)
+            return
+        stack.kubectl("create", "configmap", self.name, f"--from-file={classes}")
+        variables = {**stack.variables, **({"CA_FILE": "/trust/ca.crt"} if stack.trusts else {})}
+        container = {"name": "load", "image": "test/client:1", "resources": {"requests": {"cpu": "100m"}},
+                     "command": ["bash", "-c", 'exec java -cp "/classes:$(cat /opt/classpath)" "$@"', "load", *words],
+                     "env": [{"name": name, "value": value} for name, value in variables.items()],
+                     "volumeMounts": [{"name": name, "mountPath": f"/{name}"} for name in ("classes", "trust")]}
+        volumes = [{"name": "classes", "configMap": {"name": self.name}},
+                   {"name": "trust", "secret": {"secretName": stack.trusts or "none", "optional": True}}]
         stack.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": self.name, "labels": {"app": "test-client"}},
-                     "spec": {"restartPolicy": "Never", "containers": [container], "volumes": [{"name": "classes", "configMap": {"name": self.name}}]}})
+                     "spec": {**(pod or {}), "restartPolicy": "Never", "containers": [container], "volumes": volumes}})
+
+    def history(self, lines: int) -> list[Object]:
+        """Returns the progress reports in the last lines of the log. The client prints one report every second."""
+        log = self.file.read_text() if self.stack.outside else self.stack.log(self.name, f"--tail={lines}")
+        return [json.loads(line[6:]) for line in log.splitlines()[-lines:] if line.startswith("load: ") and line.endswith("]}")]
 
     def progress(self) -> Object:
-        lines = [line[6:] for line in self.stack.log(self.name, "--tail=50").splitlines() if line.startswith("load: ")]
-        return json.loads(lines[-1]) if lines else {}
+        return (self.history(50) or [{}])[-1]
+
+    def stop(self) -> Object:
+        """Ends the writer, and returns the result when every acknowledged event is verified."""
+        if self.stack.outside:
+            self.file.with_suffix(".enough").touch()
+        else:
+            with contextlib.suppress(Failed):  # A client that has failed reports the reason.
+                self.stack.kubectl("exec", self.name, "--", "touch", "/tmp/enough")
+        return self.finish()
 
     def finish(self, observe: Callable[[Object], object] = lambda _: None, expected: str = "done") -> Object:
         """Calls `observe` every three seconds until the client ends, and returns its result."""
@@ -66,7 +98,7 @@ class Client:
 
 
 def summary(progress: Object) -> str:
-    return ", ".join(f"{key} {value}" for key, value in progress.items() if key != "acknowledged")
+    return ", ".join(f"{key} {value}" for key, value in progress.items() if key not in ("sample", "acknowledged"))
 
 
 class Sized(Owner):

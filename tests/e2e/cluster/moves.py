@@ -75,8 +75,8 @@ def from_operators(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         owner.stack.serves()
 
 
-def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str, restarts_zookeeper: bool = True) -> None:
-    """A plan updates the README's example, as a released commit rendered it, while a client writes. ZooKeeper keeps its quorum."""
+def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str, by_plan: bool = True) -> None:
+    """Updates the README's example, as a released commit rendered it, while a client writes. ZooKeeper keeps its quorum."""
     owner = Owner(cluster, pravegagen, {})
     owner.stack = Stack(cluster, "streams", "pv-pravega-controller")
     then = f"git -C {shlex.quote(str(HERE))} show {commit}:golden/hardened/minimal"
@@ -90,9 +90,15 @@ def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str, restarts_zoo
     with counts.open("w") as file:
         subprocess.Popen([K, "-n", "streams", "get", "statefulset/zk", "--watch", "-o", "jsonpath={.status.readyReplicas},"], stdout=file,
                          stderr=subprocess.DEVNULL)  # ends with the cluster
-    owner.changes("updated", {})
+    owner.typist.types("pravegagen guard | kubectl apply -f -\n")
+    if by_plan:
+        owner.changes("updated", {})
+    else:
+        with timed("updated"):
+            owner.stack.survives(lambda: (owner.typist.types("pravegagen render cluster.yaml | kubectl apply --server-side -f -\n"), owner.stack.wait(900)))
+        owner.typist.types("pravegagen diff --from-cluster cluster.yaml\n")
     print(f"      {owner.stack.written} acknowledged events were read back", flush=True)
-    if set(counts.read_text().split(",")[:-1]) != ({"2", "3"} if restarts_zookeeper else {"3"}):
+    if set(counts.read_text().split(",")[:-1]) != {"2", "3"}:
         raise Failed(f"members of ZooKeeper are to restart one by one; ready were {counts.read_text()}")
 
 

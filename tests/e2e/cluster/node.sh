@@ -82,6 +82,7 @@ cgroupDriver: cgroupfs
 failCgroupV1: false
 failSwapOn: false
 protectKernelDefaults: true
+allowedUnsafeSysctls: [net.ipv4.tcp_retries2] # for the client of docs/maintenance.md
 imageGCHighThresholdPercent: 100
 volumeStatsAggPeriod: 5s # The alert cases run 20 times as fast as real time.
 evictionHard: {memory.available: 100Mi, nodefs.available: 1%, imagefs.available: 1%}

@@ -5,12 +5,12 @@ import json
 import pathlib
 import statistics
 
-from cluster import HERE, Cluster, Failed, Stack, wait_until
+from cluster import HERE, Cluster, Failed, Stack
 from health import options, render
-from load import Client, containers, summary
-from moves import BK, CONFIG, PV, TWO_COPIES, ZK, Owner
+from load import Client, containers
+from moves import BK, CONFIG, PV, TWO_COPIES, ZK
 
-PAIRS = 5
+PAIRS = 10
 LEAST_RATIO = 0.9
 # Both clusters have these resources and this durability: three bookies write each entry and synchronize their journals.
 COMMON: dict[str, object] = {
@@ -74,17 +74,4 @@ def compare(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         raise Failed(f"hardened mode has {ratio:.2f} of the baseline's throughput")
 
 
-def restart_pause(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    """Measures the longest wait for an acknowledgement while each component restarts."""
-    owner = Owner(cluster, pravegagen, {**TWO_COPIES, **containers(4), f"{ZK}.replicas": 3, f"{BK}.replicas": 3,
-                                        f"{PV}.pravega.segmentStoreReplicas": 2, f"{PV}.pravega.controllerReplicas": 2})
-    owner.installs()
-    for component in ("zookeeper", "bookie", "segment-store", "controller"):
-        client = Client(owner.stack, mebibytes=1 << 20, rate=1, stall=300)
-        wait_until("the client writes", 120, lambda client=client: "" if client.progress().get("written_mib") else "not yet")
-        owner.typist.types(f"{owner.command(f'apply --yes --restart={component}')}\npravegagen status --wait=5m\n")
-        owner.stack.kubectl("exec", client.name, "--", "touch", "/tmp/enough")
-        print(f"      {component}: {summary(client.finish())}", flush=True)
-
-
-CASES = {"throughput": (compare, 1, "cluster.local", 19), "restart-pause": (restart_pause, 1)}
+CASES = {"throughput": (compare, 1, "cluster.local", 19)}

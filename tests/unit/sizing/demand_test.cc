@@ -61,7 +61,7 @@ TEST(Demand, NodesOfZonesAddUp) {
            "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {a: b}}}]}}}}}\n";
   };
   EXPECT_EQ(demand(set("x", "one") + set("y", "two")).nodes, 4);
-  EXPECT_EQ(demand(set("x", "") + set("y", "")).nodes, 2);
+  EXPECT_EQ(demand(set("x", "") + set("y", "")).nodes, 4);  // The term selects the pods of both.
 }
 
 TEST(Demand, NeverOverflows) {

@@ -289,7 +289,7 @@ TEST(Survival, ZooKeeperNeedsAMajority) {
   }
 }
 
-TEST(Survival, PodsWithoutDataAreMadeAnewElsewhere) {
+TEST(Survival, OnlyControllersAreRescheduled) {
   Stack stack = stack_of({4, {3, 3, 3, 0}});
   stack.nodes = 4;
   EXPECT_EQ(judge(stack, Lost::controller, 2).writes, Answer::no);
@@ -298,7 +298,7 @@ TEST(Survival, PodsWithoutDataAreMadeAnewElsewhere) {
   stack.controllers.per_node = 1;
   EXPECT_EQ(judge(stack, Lost::node, 1).writes, Answer::yes);
   stack.segment_stores.per_node = 3;
-  EXPECT_EQ(judge(stack, Lost::node, 1).writes, Answer::pauses);
+  EXPECT_EQ(judge(stack, Lost::node, 1).writes, Answer::no);
   EXPECT_EQ(judge(stack, Lost::node, 4).writes, Answer::no);
 }
 
@@ -324,7 +324,7 @@ TEST(Survival, ZonesAreLostFromTheFullestOn) {
   const Row one = judge(stack, Lost::zone, 1);
   EXPECT_EQ(one.data_when_gone, Answer::yes);
   EXPECT_EQ(one.checks.front().left, 3);
-  EXPECT_EQ(one.writes, Answer::pauses);  // the segment stores are not bound to zones
+  EXPECT_EQ(one.writes, Answer::no);  // All segment stores can be in that zone.
   EXPECT_EQ(judge(stack, Lost::zone, 2).data_when_gone, Answer::no);
   stack.bookies->zones.clear();
   EXPECT_EQ(judge(stack, Lost::zone, 1).checks.front().left, 0);

@@ -139,6 +139,9 @@ def with_settings(cluster, mode):
     for reason, changes in ((None, counts), ("container.count cannot", dict.fromkeys(counts, "8")), ("long-term storage", {storage: "second"}),
                             ("BK_journalDirectories cannot", {(BK, "spec/options/journalDirectories"): "/bk/other"})):
         failures += apply(reason, {(BK, "spec/replicas"): 4, **changes}, "--dry-run=server")
+    for reason, address in ((None, "zk-headless:2181"), (None, "zk-1.zk-headless:2181,zk-2.zk-headless:2181"), (None, "zk-client:2181"),
+                            ("ZK_URL cannot", "other-0.other-headless:2181"), ("ZK_URL cannot", "other-client:2181")):
+        failures += cluster.expect(reason, "patch", "configmap/bk-bookie", "--dry-run=server", "-p", json.dumps({"data": {"ZK_URL": address}}))
     failures += rename("PRAVEGA_CLUSTER_NAME", "a", None) + rename(None, "a", "once") + rename("PRAVEGA_CLUSTER_NAME", "b", "once")
     failures += cluster.expect(None, "wait", "sts/bk-bookie", "--for=jsonpath={.status.readyReplicas}=4", f"--timeout={PATIENCE}s") + image("downgrade", "0.9.0")
     failures += cluster.expect(None, "patch", "sts/bk-bookie", "-p", '{"spec":{"template":{"metadata":{"annotations":{"plane/ready":"false"}}}}}')
@@ -149,7 +152,7 @@ def with_releases(cluster):
     """The objects of each released commit can be updated to today's."""
     failures = cluster.expect(None, "create", "namespace", "streams")
     path = cluster.folder / "manifests.yaml"
-    for commit in ("69744f7", "eb6d549", "06c057b4", "HEAD"):
+    for commit in ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "HEAD"):
         path.write_bytes(subprocess.check_output(["git", "-C", ROOT, "show", f"{commit}:golden/hardened/minimal/expected.yaml"]))
         failures += verdict(cluster.plane.kubectl("apply", "--server-side", "-f", path), None)
     return failures

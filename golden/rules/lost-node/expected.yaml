@@ -1,0 +1,1548 @@
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk-zookeeper
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: segment-store
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-segmentstore
+    pravega_cluster: pv
+  name: pv-pravega-segment-store
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller
+---
+apiVersion: v1
+data:
+  env.sh: |
+    #!/usr/bin/env bash
+
+    DOMAIN=$(hostname -d)
+    QUORUM_PORT=2888
+    LEADER_PORT=3888
+    CLIENT_HOST=zk-client
+    CLIENT_PORT=2181
+    ADMIN_SERVER_HOST=zk-admin-server
+    ADMIN_SERVER_PORT=8080
+    CLUSTER_NAME=zk
+    CLUSTER_SIZE=3
+
+    if [[ $0 == *zookeeperStart.sh ]]; then
+        # Update the stored member addresses, because the namespace or the cluster domain may have changed.
+        for file in /data/zoo.cfg.dynamic* /data/conf/zoo.cfg.dynamic*; do
+            [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
+        done
+    fi
+    if [[ $0 == *zookeeperStart.sh ]]; then
+        # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
+        export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
+        # With skipACL, anyone who reaches the AdminServer could download or replace all data. zoo.cfg overrides these options.
+        for option in -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false; do
+            [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"${option%false}"* ]] || SERVER_JVMFLAGS="$option $SERVER_JVMFLAGS"
+        done
+        export JMXLOCALONLY=${JMXLOCALONLY:-true}
+        # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
+        if [[ -f /data/conf/zoo.cfg ]]; then
+            old_log=$(sed -n 's/^dataLogDir=//p' /data/conf/zoo.cfg)
+            new_log=$(sed -n 's/^dataLogDir=//p' /conf/zoo.cfg)
+            if [[ ${old_log:=/data} != "${new_log:=/data}" ]] && ! ls "$new_log"/version-2/log.* >/dev/null 2>&1; then
+                echo "dataLogDir changed from $old_log to $new_log, which contains no transaction log; move the log files or undo the change"
+                exit 1
+            fi
+            # pravega/zookeeper promotes a member by removing it and adding it again. If it was stopped in between, it must join again.
+            member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+            if [[ -s $member_list && -s /data/myid ]] && ! grep -q "^server\.$(cat /data/myid)=" "$member_list"; then
+                mv /data/conf /data/conf-removed && rm -r /data/conf-removed
+            fi
+        fi
+    fi
+  log4j-quiet.properties: |
+    log4j.rootLogger=ERROR, CONSOLE
+    log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
+    log4j.appender.CONSOLE.Threshold=ERROR
+    log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
+    log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
+  log4j.properties: |
+    zookeeper.root.logger=CONSOLE
+    zookeeper.console.threshold=INFO
+    log4j.rootLogger=${zookeeper.root.logger}
+    log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
+    log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}
+    log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
+    log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
+  pre-stop.sh: |
+    #!/usr/bin/env bash
+    # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
+
+    zu() {
+        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
+            -jar /opt/libs/zu.jar "$@"
+    }
+
+    leave() {
+        # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.
+        until zu remove "localhost:$CLIENT_PORT" "$id"; do
+            [ "$SECONDS" -lt 35 ] || break
+            sleep 1
+        done
+        # Delete the configuration, so that the start script joins the ensemble again if this volume is reused.
+        # Rename the directory first, so that an interruption cannot leave part of it in place.
+        mv /data/conf /data/conf-removed && rm -r /data/conf-removed
+    }
+
+    . /conf/env.sh
+    id=$(cat /data/myid)
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
+        # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
+        echo "pre-stop: member $id has the highest ID, so it leaves the ensemble"
+        leave
+    else
+        size=$(zu sync "localhost:$CLIENT_PORT" "/zookeeper-operator/$CLUSTER_NAME")
+        case $size in
+        '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
+        esac
+        echo "pre-stop: stopping member $id; the desired ensemble size is $size"
+        [ "$id" -le "$size" ] || leave
+    fi
+    # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+    # In a shared PID namespace, PID 1 is not part of this container.
+    [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+    while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+        [ "$(cat /proc/1/comm)" != java ] || exit 0
+        kill -TERM $pids
+        sleep 1
+    done
+  zoo.cfg: |
+    4lw.commands.whitelist=cons, envi, conf, crst, srvr, stat, mntr, ruok
+    dataDir=/data
+    standaloneEnabled=false
+    reconfigEnabled=true
+    skipACL=yes
+    metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+    metricsProvider.httpPort=7000
+    metricsProvider.exportJvmInfo=true
+    initLimit=10
+    syncLimit=2
+    tickTime=2000
+    globalOutstandingLimit=1000
+    preAllocSize=65536
+    snapCount=10000
+    commitLogCount=500
+    snapSizeLimitInKb=4194304
+    maxCnxns=0
+    maxClientCnxns=60
+    minSessionTimeout=4000
+    maxSessionTimeout=40000
+    autopurge.snapRetainCount=3
+    autopurge.purgeInterval=1
+    quorumListenOnAllIPs=false
+    admin.serverPort=8080
+    dynamicConfigFile=/data/zoo.cfg.dynamic
+kind: ConfigMap
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk-configmap
+---
+apiVersion: v1
+data:
+  BK_autoRecoveryDaemonEnabled: "true"
+  BK_compactionRateByEntries: "50000"
+  BK_diskCheckInterval: "2000"
+  BK_gcWaitTime: "10000"
+  BK_httpServerEnabled: "true"
+  BK_httpServerPort: "8080"
+  BK_isForceGCAllowWhenNoSpace: "true"
+  BK_journalMaxBackups: "1"
+  BK_journalMaxSizeMB: "256"
+  BK_logSizeLimit: "134217728"
+  BK_lostBookieRecoveryDelay: "600"
+  BK_majorCompactionInterval: "300"
+  BK_minorCompactionInterval: "15"
+  BK_useHostNameAsBookieID: "true"
+  BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
+  BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
+  PRAVEGA_CLUSTER_NAME: pv
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
+kind: ConfigMap
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+---
+apiVersion: v1
+data:
+  AUTHORIZATION_ENABLED: "false"
+  CLUSTER_NAME: pv
+  CONTROLLER_URL: tcp://pv-pravega-controller:9090
+  HANDOVER_JAR: UEsDBBQAAAAIAAAAIQDdEF4tTBAAAPcjAAAOAAAASGFuZG92ZXIuY2xhc3O1WQt8U/X1/54m7U3DD1oKBQJMqquSFmoQHWILjrYUSEkfkEJHmcPb5rYNpEnMTQp1buO/99tN2SbonDo39sANmKQvHzg33Zzb/u6tm3u7udd/789/fwayc26StmlDQf2L9t7f4/zO+5zfOTdPvDDyEICr6Z9O5MGmwa6QjwJC8W69X/eE9HCPp6Vzt9EVJxSsCYaD8WsJNnfFdiccKNTgVJgBlQXuHzDjRh/BEdbDkbZgn2EdaCzELBRpKFaYjRLe3aSHA5F+I0bI7zR69DCBGvPPpv8J8DyF+RZkSDfjTQyqwUW4KBLr8ehRvavX8NwYiewxjKgR83REIputkROLsFjDqxQuwhLCymDEE43p/UzAYxo9fUY4bsYjMYMnMabtSU38PAl2GfWRcHewhwn2GPGOPdu2+ghz3RW+CZLFY8FwT00JK+xihUvwaoIWjUW6DNMklDFoTt7a9TgvxGqcWIBLRbuXEa5yT0Xrnf54xXZRiluhApWEwjEApuybXic1opTlClWikVksXH0owSaKNet9RgkIHoUVuIIwv0/fI0ro0uPtwXgvj8y4zgojXJaD3RyKEQavVLgKr2HFdKWIEEqmAmrscLhogm26In19kbAnfcazKWLGhelrFKqF6VJmujXRGQqavUbA21obCMRY5wKxRmEt2CWLJ0K0RmJxy+m8TqzCOtF5LcGdU+dT5bL0XK+wHg0Eu2mEukXF0zPLKp6FjQqb4CWolHNl3Mnr3plLey/eMy0im0Ua9syr3S8Fg8TtLDQrtEiM22KJsIYthDnj/LX1xiJ79c6Q4YQfbRq2KWxHe3aAWyKwifv1UMJo6Z7kH6l0UZMzcPLgEQY6FHbi9cxAKMJ4SnN5FzP6BuzScL2Cjk7C7HGQrYlw3EorTjb62KQ0K1TTyzWCJaBggLm09+oh9gu721uxXUNvRuxEPBjy1MZi+oAvaMZnYDf2aAgp9IFz0qxxENkl5EUY06VZJs0WeAyWafcgKua6geByT9itj4RCfCIYCbOcDnCA5XskjziQkMDpC4SCYWMG9mKfhgFh5EaOIut4mG3eHQwZnlY9zgLU5NDcznOGatZh5u4mvEnDmxXegv0ZXYyBbOAH86Vihh6oDYXqBuIyXeDOhaliZ504y1tF1LexLO6ddSLWO1hZJ/fLzrsU3o338I4ZDQVZh0tzGTwH32KL9ym8Hx/gy0cPCCPTaLJDwG9W+BA+zDk8yKGpcwQQ5rknWsabXmfkt+KAho8ofBQfy+g3C4Rt0aubzca+VDLpkBMHFQ7hdnaisLWcfT+kHUFE/rjCnfgEYwiGA8Y+iRFxO68Dd7NWqtYLyCcV7sWn2Is5y8bipqTcc8RCh4AfVvgMPsuZ30x0mukInOf2enPEmYB/XsCPCMLcEA58QeGLOEqYYXLqjEX4oogPEFbnYOCCkr+G44RrXkxOqksEQ4FMnnTgfrZt+uzlXdZags3AphVfdCDJOSC1fHk0xW3QMEWOIYVhS46ecTmcOIZRhQfwIJugM0WH0OB+cWk3i8Hy9Ix19zBOanhE4ct4lFD7sjFaXsK3SYCzWLv75d4V52Laga8qPIbHCTPHFRVMRfXEABnfsST9uoj5BGGnOzfM/5dGn1T4Jr4lxaAsEta+HFvxTWPDfys8he9w6LK4hCVZQnYnwlbW8PgTUc5JFg/H8D2F7+MHHGJSI6Vv7yvc0x7LGf6L8COFpyWrOIOm3+hKxIyOzbL8Y4WfSD1TZFWYbTEuIPwihOz9VOFnsrdo0l6rbpp7I7GApFonfoFfaviVwq+lYCufWpSYQi0YH/A0bvZvMkJWfVgciuiBDJoNsUifE7/BbzU8r/A7/J5vs2nQdGxu8/m3sezsJ4s4UWSkqWfpw1letPTCEgdXVw78UeFP+B82jRFj/kpTYMxFK8Ow1Hzp9LEJ7VIs/BV/0/B3hX9IvTAnB6BVg/MsFM6H/CuqWyclxr8U/i9tgQ3ctkhZKMv/Vjgt/YpmhPSoaQQ0vMA5L2f9nCqeG/Z1GVGxeXmdHthuxEwejq1p3LSg/EJOp3jD/Gh6gFNOKiBNI4eiQnJm1VdcgvGtK9dliJHIzdFYsb2EL1epnWimollUxFezHg5H2B8NiQurozhPiZrzGlhAsxWV0By+YI19XLSwIV+Tw5Ad5+htAnpcZxg9XlNIpTRPo/mKFhC3aWXnaknWG91muTfAdIpaWhuad9XW+3Zta/bXbmgYc4TsgowxL6LFGr1K0UXE8bEkJ+Z6VlncaIpIDi1saN3U0NSwtZbL5It95wG3dHCxokuIu7mCLmudsCNXYVU3ucA7L+6cNXABPGknsD2vkftcLe2Yap20lBtzWpapgS36m3Szt0mPCvNVii4nD7s0J471fMjqDaZa8HwGlCqOrqCVGl2p6CriFq5yeofiDBnXuVCNMR+s9G5OLOkycYVUgL4LP10jhK9WtJqu4RhnMaain52VvlNnKqmGS05aw8Wbe9KmtA89sJVAk6BZQOsU1VJdqkao7+WbImaEpYzP6emTrFwCB62XFvkod5O0QZSzkaP+AmSUApa8ihppM+c6LmAn1XeZxqFjBjVRs0YtXOtTK1/Q4xz45e7KFp6XambQVvJr1KZoG23POmBpS7GYLTEONT0hHc/qHESnb9jSS8L/6xTtEP4dXSmDmA7ayUnC3BOMRo3A8rJOo0tPmEZZvDdolqWv6TLrai7jhXAkXhYzeoKiEyMgcl6n6A2SmLWg2dAXjQ8IjescpOfCGY6UReK9RmwSXvFds4yb1zBbjMODuhQFJKvLl5t66ftksVtRT2axKbUYpN0a7VEUor5Ma2eJ22R1U7Y+fZ+0L42NFY3pCK2+TVLuDYpixH7t5Mg2zWBP2GBLrpvsc1Oyw6T5FAdmzAlF/bRXqp5U5MyZ4sgSlUtpQNGN8plDOt70JSRufZOiN9GbWZfmdKG/s8573vRdgsKxtNRcJu71NkVvJ+7hCmJGX6TfOH+Tn15y0LtY593pO7cETlov4f1eRe+j93PLkkqxUyN87RTRX2wG+aCim+lDrI14JJ2I7G5Lf5WSP2+dkj85kJx0C2wi7UcVfUwiyRZNxGV+UNEhCcWCPcYAw7Hj4mYJ/48rulOiocC4IaGHTAG9i+tMeodG93A7mKszFRpRjT6V9Q3DG44bPUZMnP+wnP/MlE4tE4IcMp9T9Hmxvt0M3mjIgpdvz9rm5pZtzfUNu5q8Pp/Xz0kg88Fuu3yW4SSwZZu3oW182+dt3tiwdWxe1Frb5m2YiMBeb12fzrGixdToxISiy9sytsPAfax76UBzfW+QlMRu1bWHTdMmH5M0GuF7Llv8WCwRjRuBCTgL/RxbepwLzPEbOOMOa86Xa7Mz5BrfFF3XXMv/sT8QFb8yuCcF/HmxvpQTFa8I5+wsIb2vM6CXh4295SusWJ/mY3SgoZ+TsWXm4rpIhLuymB5tMuK9kYBZVEBfdtKj9BWNvqroMeJ+85JxosFwP6Py+CxifELv1rs4pQ/wzdw3cfbkxFyTPpQiID8bhAyz3Mc8JaI10/YcWQfbBqLGS9tMkZz+bMXU3Xo9FPIH40ZNMT3MWnlC8v03FD1kzb7ppG/RtzXiJnUFPcXlxJTjKXFSn+M3ZPRy2yuvlxyfEXMk+8kyOui7nCnGXJHGvNBB35fiUA+GjEB1GRXjdpb+R9zw0tMKD9Az8l0+V6ZPJ1FpwjOfCYrpGQc9y67Sm/7piPE56GeExZSuD8auBPF9Do8oS+KgX3CayjRLAa5T9HgZSSUR5VLmV5zKqZehefwc31upsYfx/pYTllx8csIYK0C6MhRMof07ZoYEkxCqIg4jb5j36kNcJsj9o4194ZmTs3vkFnjxdI0S30fcKmn0V65VL8juGv09K8/mAmWJU8C4mBviPL7wC7GQ7kMJiL7Aszy6lOdfnDAP8/zohPl+nh+bMOcCXH6V4nGJ/PhjvdejwXrPhvxclic/5fF7Bo/y4eMzx3nWzr2Q0N9cOQiqHIJ2AjMr52LOCZRWjmLBjmVJLJy9tHgEZcAgyk9gaSUvLRvB5cAJrGSYVQKzmv9qaBCvPYG6Y1LA0Jf4YWf27kchJXmHLHIbYbPIXTaKWTuY3IZBNCbRdBjFvmVD2DqC1wFD2DGE62xJdB3j1h6soNlo5fNDPNaQt0VDq4JTfudJy/Aca0/qptFR9AjS4CAivmWj8O8oieU/yC9bpW2lf4e9JO4fQv8Q3jiI/yp5exLvZNBhvDcP7cuG8UFC0/Jh3EI4iGoe3EY4CX9zVfHaJO5YZa8quSuJew5icak9/17Mq8ovtSfx6apSu/36JD43hPvaD599tORLJSeGMNg0hJHlSTw0hK8k8bUkvjGCbwNJfPckFjVXJfHDg5jNr2f479kh/HwIz1UdFZVZEi6A/QzWadit4dY1p5B3Bqs1+DUO1nGNOuWnm7RGXaxP0dLM4/hD5Qj+LIT+YpmAN05DjYHZU2Bs4sr7MdOYi3/23ZcGaxEnsMD6GczO76sK11Um8b8HYT/G71PrDmNxc3owxxosMeYSHbgT+VUPzyXbEOUfPvsUn8xjU5TgDHNYZL1lvghnrbm8UzIWI/808uzaRg1nNmk4W2TJJjwMM0yefDVK8ZPn4VUnq+ZZ5nnlCM0AfDxaWsmPuiQpW5KKm5Y/jiuzFh9wHKe5x2lhksraZU0ci8otx5pLlzKvtiOjtHTHIFU0j1LlDjm7zFaVpOVDtCJJqwaputourjRIa6vzM4MCi4TFxbUAE36t5TPVmktLe02rjFJuU+3IQLscI1TP8GShb6gudOW7CodpEzudBeIqTIvxOGa6CjJbh88ecdkt1sk3TFtsOElNTClfloapPQ+HMGMOdbBA9iNMlV5PvFLqKhimXcIJ712fvedfnqROFtEwCoeoVwyoX+2Y55hL4QN3gPVh6aDSZWfuCpIUHaI4A+9L0hvbXZqlvrdY6quUk5warAOlhQduxxJZkQn7w37GVZRm4pBgTckwTG/Nw2OcT4SGyz4B9xx6p8XmmPOvg/MMWsTfaelZNMKhYVZqZv2/1QoLiQzg3/BzdJyGW6OmRfyyn8KK8iXZjiRf6dL+v5DdShLPLDGKlWro3cBRKwCc0gCmA2AuyIoTR+UQvSdJH7AgaNTKsQ/wHzehKUi6i+mwP9IW8aFB+vAEn6lKuUYB6yLlGq+WkeUaq9iMdpc2Srcw6IFh+ohNrP30smHi7WG6PevYzqxjWsq/7ziEWcvFsJYbuFz5y2TyiTz2kbtT2ewwlmRoTNgbpE9myN09wblkxZU/meGbMpTp3mqtyjZMn86zuHCkRStkT01B1sgozaOTyTrT9JqG6bMEXnBkLdwDzeWsdhw++8jELeHyiOX3+1328Vy4FuoFLMzY/dZTqOCExoPTWK5hVekpLLJcYD4vvYAKje7lVR5fy6v/wry01R4sdkrBl/aDmYJc/tIpkk7y08clxCMco1+jr/Pfkwz6Hev5PWv1B/RD+rE1/4n1/Kn1/Ln1/KX1/LX1/I31fJ5+zxgv4Vz4MI7RHzj/ncFZ+iPk4+yf6M8FhfQX+hv9A67/AFBLAQIUAxQAAAAIAAAAIQDdEF4tTBAAAPcjAAAOAAAAAAAAAAAAAACAAQAAAABIYW5kb3Zlci5jbGFzc1BLBQYAAAAAAQABADwAAAB4EAAAAAA=
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
+  NFS_MOUNT: /mnt/tier2
+  TIER2_STORAGE: FILESYSTEM
+  WAIT_FOR: bk-bookie-headless:3181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
+kind: ConfigMap
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: segment-store
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-segmentstore
+    pravega_cluster: pv
+  name: pv-pravega-segmentstore
+---
+apiVersion: v1
+data:
+  AUTHORIZATION_ENABLED: "false"
+  CLUSTER_NAME: pv
+  CONTROLLER_SERVER_PORT: "9090"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  REST_SERVER_PORT: "10080"
+  TLS_ENABLED: "false"
+  WAIT_FOR: zk-client:2181
+  ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
+kind: ConfigMap
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller
+---
+apiVersion: v1
+data:
+  logback.xml: |
+    <configuration>
+      <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <charset>UTF-8</charset>
+          <pattern>%d %-4relative [%thread] %-5level %logger{35} - %msg%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="METRICS" class="io.pravega.shared.metrics.MetricsLogAppender"/>
+      <logger name="io.pravega.controller.util.Config" level="WARN"/>
+      <logger name="io.pravega.controller.server.ControllerServiceStarter" level="WARN"/>
+      <logger name="io.pravega.segmentstore.server.host.ServiceStarter" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="CONSOLE"/>
+        <appender-ref ref="METRICS"/>
+      </root>
+    </configuration>
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+  name: pv-pravega-logging
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    client.lifecycle.config.k8s.io/deletion: detach
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/component: long-term-storage
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+  name: pv-tier2
+spec:
+  accessModes:
+  - ReadWriteMany
+  resources:
+    requests:
+      storage: 50Gi
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk-admin-server
+spec:
+  ports:
+  - name: tcp-admin-server
+    port: 8080
+    targetPort: admin-server
+  selector:
+    app: zk
+    kind: ZookeeperMember
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk-client
+spec:
+  ports:
+  - name: tcp-client
+    port: 2181
+    targetPort: client
+  selector:
+    app: zk
+    kind: ZookeeperMember
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk-headless
+spec:
+  clusterIP: None
+  ports:
+  - name: tcp-client
+    port: 2181
+    targetPort: client
+  - name: tcp-quorum
+    port: 2888
+    targetPort: quorum
+  - name: tcp-leader-election
+    port: 3888
+    targetPort: leader-election
+  - name: tcp-metrics
+    port: 7000
+    targetPort: metrics
+  - name: tcp-admin-server
+    port: 8080
+    targetPort: admin-server
+  selector:
+    app: zk
+    kind: ZookeeperMember
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie-headless
+spec:
+  clusterIP: None
+  ports:
+  - name: bookie
+    port: 3181
+    targetPort: bookie
+  publishNotReadyAddresses: true
+  selector:
+    app: bookkeeper-cluster
+    bookkeeper_cluster: bk
+    component: bookie
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: segment-store
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-segmentstore
+    pravega_cluster: pv
+  name: pv-pravega-segmentstore-headless
+spec:
+  clusterIP: None
+  ports:
+  - name: server
+    port: 12345
+    protocol: TCP
+    targetPort: server
+  selector:
+    app: pravega-cluster
+    component: pravega-segmentstore
+    pravega_cluster: pv
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller
+spec:
+  ports:
+  - name: rest
+    port: 10080
+    targetPort: rest
+  - name: grpc
+    port: 9090
+    targetPort: grpc
+  selector:
+    app: pravega-cluster
+    component: pravega-controller
+    pravega_cluster: pv
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: zk
+      kind: ZookeeperMember
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: bookkeeper-cluster
+      bookkeeper_cluster: bk
+      component: bookie
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: segment-store
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-segmentstore
+    pravega_cluster: pv
+  name: pv-segmentstore
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: pravega-cluster
+      component: pravega-segmentstore
+      pravega_cluster: pv
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: pravega-cluster
+      component: pravega-controller
+      pravega_cluster: pv
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  labels:
+    app.kubernetes.io/component: zookeeper-size
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+  name: zk-size-3-ab06b711
+spec:
+  backoffLimit: 10
+  template:
+    metadata:
+      annotations:
+        linkerd.io/inject: disabled
+      labels:
+        app.kubernetes.io/component: zookeeper-size
+        app.kubernetes.io/instance: zk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: zookeeper
+        app.kubernetes.io/part-of: pravega
+        release: zk
+        sidecar.istio.io/inject: "false"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - bash
+        - "-c"
+        - |
+          size=3
+          configured=$(sed -n 's/^CLUSTER_SIZE=//p' <<<"${ENV_SH-}")
+          if ((configured > size && (size < 3 || size * 2 <= configured))); then
+              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+              exit 1
+          fi
+          if ! getent hosts zk-headless; then
+              getent hosts kubernetes.default.svc || { echo 'DNS lookups are failing'; exit 1; }
+              echo 'the ensemble is not running yet, so there is no size to update'
+              exit 0
+          fi
+          until timeout 10 bash -c 'exec 3<>/dev/tcp/zk-client/2181; echo srvr >&3; cat <&3' | grep -q '^Mode: '; do
+              echo 'waiting for the ensemble to have a quorum'
+              sleep 5
+          done
+          zk() { timeout 60 zkCli.sh -server zk-client:2181 "$@"; }
+          zk create /zookeeper-operator ''
+          zk create /zookeeper-operator/zk CLUSTER_SIZE=3
+          zk set /zookeeper-operator/zk CLUSTER_SIZE=3
+          zk get /zookeeper-operator/zk | grep -qx CLUSTER_SIZE=3 || exit 1
+          for _ in 1 2 3 4 5 6; do
+              members=$(zk config | sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*;\(.*:\)\{0,1\}\([0-9]*\)$/\1 \2 \4/p')
+              surplus=$(awk -v size="$size" '$1 > size' <<<"$members")
+              [ -z "$members" ] || [ -n "$surplus" ] || exit 0
+              unreachable=
+              while read -r id host port; do
+                  [ -z "$id" ] || timeout 5 bash -c "exec 3<>/dev/tcp/$host/$port" || unreachable+=${unreachable:+,}$id
+              done <<<"$surplus"
+              [ -z "$unreachable" ] || zk reconfig -remove "$unreachable"
+              sleep 5
+          done
+          [ -n "$members" ] && [ -z "$unreachable" ]
+        env:
+        - name: ENV_SH
+          valueFrom:
+            configMapKeyRef:
+              key: env.sh
+              name: zk-configmap
+              optional: true
+        image: pravega/zookeeper:0.2.15
+        imagePullPolicy: IfNotPresent
+        name: size
+        resources:
+          limits:
+            cpu: 500m
+            memory: 512Mi
+          requests:
+            cpu: 50m
+            memory: 512Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+      enableServiceLinks: false
+      restartPolicy: OnFailure
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zk-zookeeper
+  ttlSecondsAfterFinished: 600
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app: zk
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: zookeeper
+    app.kubernetes.io/part-of: pravega
+    release: zk
+  name: zk
+spec:
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  podManagementPolicy: OrderedReady
+  replicas: 3
+  selector:
+    matchLabels:
+      app: zk
+  serviceName: zk-headless
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
+        pravegagen.io/checksum: 131fc5000f3bd62a
+      labels:
+        app: zk
+        app.kubernetes.io/component: zookeeper
+        app.kubernetes.io/instance: zk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: zookeeper
+        app.kubernetes.io/part-of: pravega
+        kind: ZookeeperMember
+        release: zk
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app: zk
+                kind: ZookeeperMember
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - /usr/local/bin/zookeeperStart.sh
+        env:
+        - name: ENVOY_SIDECAR_STATUS
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.annotations['sidecar.istio.io/status']
+        - name: ZK_SERVER_HEAP
+          value: "1024"
+        image: pravega/zookeeper:0.2.15
+        imagePullPolicy: IfNotPresent
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /conf/pre-stop.sh
+        livenessProbe:
+          exec:
+            command:
+            - zookeeperLive.sh
+          failureThreshold: 3
+          initialDelaySeconds: 60
+          periodSeconds: 10
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 10
+        name: zookeeper
+        ports:
+        - containerPort: 2181
+          name: client
+        - containerPort: 2888
+          name: quorum
+        - containerPort: 3888
+          name: leader-election
+        - containerPort: 7000
+          name: metrics
+        - containerPort: 8080
+          name: admin-server
+        readinessProbe:
+          exec:
+            command:
+            - sh
+            - "-c"
+            - flock -n /data setsid zookeeperReady.sh 2>/dev/null
+          failureThreshold: 3
+          initialDelaySeconds: 10
+          periodSeconds: 10
+          timeoutSeconds: 30
+        resources:
+          limits:
+            cpu: "1"
+            memory: 2Gi
+          requests:
+            cpu: 250m
+            memory: 2Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          exec:
+            command:
+            - zookeeperLive.sh
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 10
+        volumeMounts:
+        - mountPath: /data
+          name: data
+        - mountPath: /conf
+          name: conf
+        - mountPath: /logs
+          name: logs
+        workingDir: /data
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: zk-zookeeper
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: zk
+            kind: ZookeeperMember
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      volumes:
+      - configMap:
+          name: zk-configmap
+        name: conf
+      - emptyDir:
+          sizeLimit: 256Mi
+        name: logs
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      labels:
+        app: zk
+        release: zk
+      name: data
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 20Gi
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app: bookkeeper-cluster
+    app.kubernetes.io/component: bookie
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: bookie
+  name: bk-bookie
+spec:
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  podManagementPolicy: Parallel
+  replicas: 4
+  selector:
+    matchLabels:
+      app: bookkeeper-cluster
+      bookkeeper_cluster: bk
+      component: bookie
+  serviceName: bk-bookie-headless
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
+        pravegagen.io/checksum: 5def21cc9ddab9ec
+      labels:
+        app: bookkeeper-cluster
+        app.kubernetes.io/component: bookie
+        app.kubernetes.io/instance: bk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: bookkeeper
+        app.kubernetes.io/part-of: pravega
+        bookkeeper_cluster: bk
+        component: bookie
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app: bookkeeper-cluster
+                bookkeeper_cluster: bk
+                component: bookie
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - bash
+        - "-c"
+        - |
+          set -e
+          export JMXLOCALONLY=${JMXLOCALONLY:-true}
+          cluster=/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}
+          IFS=', ' read -ra journals <<<"${BK_journalDirectories:-/bk/journal}"
+          IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
+          # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
+          while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
+              echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
+              unset 'ledgers[-1]'
+              BK_ledgerDirectories=${BK_ledgerDirectories%,*}
+          done
+          zookeeper() {
+              local option options=(-XX:TieredStopAtLevel=1)
+              for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+                  [[ $option != -D* && $option != @* ]] || options+=("$option")
+              done
+              java -cp '/opt/bookkeeper/lib/*' "${options[@]}" org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
+          }
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
+          await_zookeeper() {
+              local server reply end=$((SECONDS + 60))
+              while ((SECONDS < end)); do
+                  for server in ${ZK_URL//[,;]/ }; do
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
+                  done
+                  echo "Waiting for ZooKeeper at $ZK_URL"
+                  sleep 2
+              done
+          }
+          # BookKeeper requires each of these intervals to exceed the previous one, which another ConfigMap can have raised.
+          if [[ $BK_gcWaitTime =~ ^[1-9][0-9]*$ && $BK_minorCompactionInterval =~ ^(0|-?[1-9][0-9]*)$ ]]; then
+              longest=$((BK_gcWaitTime / 1000))
+              if ((BK_minorCompactionInterval == 15 && longest >= 15)); then BK_minorCompactionInterval=$((longest + 1)); fi
+              if ((BK_minorCompactionInterval > longest)); then longest=$BK_minorCompactionInterval; fi
+              if [[ $BK_majorCompactionInterval == 300 ]] && ((longest >= 300)); then BK_majorCompactionInterval=$((longest + 300)); fi
+          fi
+          # A bookie cannot start on a full journal volume. It never replays the journal files that precede its last checkpoint.
+          for i in "${!journals[@]}"; do
+              journal=${journals[i]}/current mark=lastMark.$i
+              ((${#journals[@]} > 1)) || mark=lastMark
+              # Each ledger directory stores the checkpoint as an 8-byte file ID and an 8-byte offset. The oldest one counts.
+              checkpoint=$(for directory in "${ledgers[@]}"; do od -An -tx1 "$directory/current/$mark" 2>/dev/null | tr -d ' '; done |
+                  grep -Ex '[0-9a-f]{32}' | LC_ALL=C sort | sed -n '1s/^0*\(.*\).\{16\}$/\1/p')
+              [[ $checkpoint && -f $journal/$checkpoint.txn ]] || continue
+              for file in "$journal"/*.txn; do
+                  [[ $file =~ /([0-9a-f]{1,15})\.txn$ ]] || continue
+                  if ((16#${BASH_REMATCH[1]} < 16#$checkpoint && $(stat -fc '%a * 5 < %b' "$journal"))); then rm -v "$file"; fi
+              done
+          done
+          instance=$(sed -n 's/^instanceId: "\(.*\)"$/\1/p' "${journals[0]}/current/VERSION" 2>/dev/null) || true
+          while [[ $instance ]]; do
+              await_zookeeper
+              answer=$(zookeeper get "$cluster/ledgers/INSTANCEID" 2>&1) || true
+              if [[ $answer != *"$instance"* ]] && grep -Eq 'Node does not exist|^[0-9a-f-]{36}$' <<<"$answer"; then
+                  echo "The volumes of this bookie belong to BookKeeper instance $instance, but ZooKeeper at $ZK_URL does not have that instance" \
+                      "in $cluster. Correct the address, or restore ZooKeeper's volumes. Keep the bookies' volumes: they contain acknowledged data." |
+                      tee /dev/termination-log || true
+                  exit 78
+              fi
+              [[ $answer == *"ConnectionLoss for"* ]] || break
+              echo "Waiting for ZooKeeper at $ZK_URL"
+              sleep 2
+          done
+          exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie
+        env:
+        - name: HOME
+          value: /tmp
+        envFrom:
+        - configMapRef:
+            name: bk-bookie
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - "-c"
+              - |
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
+                    kill -TERM $pids
+                    sleep 1
+                done
+        livenessProbe:
+          failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 15
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 5
+        name: bookie
+        ports:
+        - containerPort: 3181
+          name: bookie
+        - containerPort: 8080
+          name: http
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /api/v1/bookie/is_ready
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: 500m
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /bk/index
+          name: index
+        - mountPath: /bk/journal
+          name: journal
+        - mountPath: /bk/ledgers
+          name: ledger
+        - mountPath: /opt/bookkeeper/conf
+          name: conf
+        - mountPath: /opt/bookkeeper/logs
+          name: logs
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - cp
+        - "-R"
+        - /opt/bookkeeper/conf/.
+        - /conf
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        name: conf
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: 500m
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /conf
+          name: conf
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: bk-bookie
+      terminationGracePeriodSeconds: 120
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: bookkeeper-cluster
+            bookkeeper_cluster: bk
+            component: bookie
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      volumes:
+      - emptyDir:
+          sizeLimit: 16Mi
+        name: conf
+      - emptyDir:
+          sizeLimit: 1Gi
+        name: logs
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: index
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 10Gi
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: journal
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 10Gi
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: ledger
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 10Gi
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: segment-store
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-segmentstore
+    pravega_cluster: pv
+  name: pv-pravega-segment-store
+spec:
+  minReadySeconds: 20
+  podManagementPolicy: Parallel
+  replicas: 1
+  selector:
+    matchLabels:
+      app: pravega-cluster
+      component: pravega-segmentstore
+      pravega_cluster: pv
+  serviceName: pv-pravega-segmentstore-headless
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
+        pravegagen.io/checksum: 09cb959418f2d89d
+      labels:
+        app: pravega-cluster
+        app.kubernetes.io/component: segment-store
+        app.kubernetes.io/instance: pv
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: pravega
+        app.kubernetes.io/part-of: pravega
+        component: pravega-segmentstore
+        pravega_cluster: pv
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                component: bookie
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - segmentstore
+        command:
+        - sh
+        - "-c"
+        - |
+          set -e
+          # A segment container creates its znode before its first file. Files without the znode therefore belong to another cluster.
+          check_storage() (
+              metadata=/segmentstore/containers password=/dev/null cluster=pravega-cluster root='' server=''
+              eval set -- '$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS' $JAVA_OPTS ${NFS_MOUNT:+-Dfilesystem.root=$NFS_MOUNT} \
+                  '-Dpravegaservice.zk.connect.uri=$ZK_URL' $PRAVEGA_SEGMENTSTORE_OPTS
+              for option; do
+                  shift
+                  value=${option#*=}
+                  case ${option#-Dpravegaservice.} in
+                  -Dfilesystem.root=*) root=$value ;;
+                  -Dbookkeeper.zk.metadata.path=* | -Dbookkeeper.zkMetadataPath=*) metadata=${value%/} ;;
+                  -Dzookeeper.* | -Djava* | -Djdk.* | -Dlogback.*) set -- "$@" "$option" ;;
+                  dataLog*=INMEMORY) return 0 ;;
+                  clusterName=*) cluster=$value ;;
+                  zk.connect.uri=* | zkURL=*) server=$value ;;
+                  zk.connect.security.enable=[TtYy1]* | secureZK=[TtYy1]*)
+                      set -- "$@" -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty ;;
+                  zk.*.trustStore.location=* | zkTrustStore=*) set -- "$@" "-Dzookeeper.ssl.trustStore.location=$value" ;;
+                  zk.*.trustStore.pwd.location=?* | zkTrustStorePasswordPath=?*) password=$value ;;
+                  esac
+              done
+              [ -n "$(find "$root/_system/containers" -type f 2>/dev/null | head -n 1)" ] || return 0
+              until answer=$(sed 's/^\s*//; s/\s*$//; s/[\\"]/\\&/g; s/..*/"-Dzookeeper.ssl.trustStore.password=&"/' "$password" |
+                  java @/dev/stdin -XX:TieredStopAtLevel=1 -cp '/opt/pravega/lib/*' "$@" org.apache.zookeeper.ZooKeeperMain \
+                      -server "$server" stat "/pravega/$cluster$metadata" 2>&1); do
+                  case $answer in *'Node does not exist'*)
+                      echo "Long-term storage in $root contains Pravega data, but ZooKeeper at $server has no segment containers for cluster $cluster." \
+                          "For a new cluster, use empty storage. For an existing cluster, correct the address or restore ZooKeeper's volumes." |
+                          tee /dev/termination-log || true
+                      return 78 ;;
+                  esac
+                  echo "Waiting for ZooKeeper at $server: $(echo "$answer" | grep -E 'Error|Exception' | tail -n 1)"
+                  sleep 2
+              done
+          )
+          check_storage
+          exec /opt/pravega/scripts/entrypoint.sh "$@"
+        - start
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
+        envFrom:
+        - configMapRef:
+            name: pv-pravega-segmentstore
+        image: pravega/pravega:0.13.0
+        imagePullPolicy: IfNotPresent
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - "-c"
+              - |
+                # Moves the segment containers to the other segment stores. HANDOVER_JAR is built from libpravegagen/java/Handover.java in pravegagen.
+                hand_over() (
+                    server=$(grep -ls 'segmentstore[.]server[.]host[.]ServiceStarter' /proc/[0-9]*/cmdline | cut -d / -f 3 | head -n 1)
+                    [ -n "$server" ] && jar=$(mktemp) && echo "$HANDOVER_JAR" | base64 -d >"$jar" || exit
+                    # The server's options must not apply to this JVM, because they can load agents and open ports.
+                    set -- $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS
+                    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+                    timeout 60 java -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$jar:/opt/pravega/lib/*" Handover "$server" "$@" \
+                        2>&1 >/dev/null | tee -a "/proc/$server/fd/1"
+                )
+                hand_over
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
+                    kill -TERM $pids
+                    sleep 1
+                done
+        livenessProbe:
+          exec:
+            command:
+            - /bin/sh
+            - "-c"
+            - curl -fsS -m 4 -o /dev/null http://localhost:6061/v1/health/liveness
+          failureThreshold: 6
+          periodSeconds: 5
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 5
+        name: pravega-segmentstore
+        ports:
+        - containerPort: 12345
+          name: server
+        readinessProbe:
+          exec:
+            command:
+            - /bin/sh
+            - "-c"
+            - "[ \"$(curl -fsS -m 4 http://localhost:6061/v1/health/readiness)\" = true ]"
+          failureThreshold: 3
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          exec:
+            command:
+            - /bin/sh
+            - "-c"
+            - curl -fsS -m 4 -o /dev/null http://localhost:6061/v1/health/liveness
+          failureThreshold: 90
+          periodSeconds: 10
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /etc/pravega-logging
+          name: logging
+          readOnly: true
+        - mountPath: /heap-dumps
+          name: heap-dumps
+        - mountPath: /mnt/tier2
+          name: tier2
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - sh
+        - "-c"
+        - |
+          # Mode bits do not show ACLs, NFS ID mapping or a read-only mount, so the check creates a file.
+          for directory in /mnt/tier2 /mnt/tier2/_system; do
+              [ -e "$directory" ] || continue
+              if result=$(mktemp "$directory/.write-check.XXXXXX" 2>&1); then
+                  rm -f "$result"
+                  continue
+              fi
+              echo "$result"
+              # The segment store must start on a full volume, because it is needed to delete data.
+              case $result in *'No space left'* | *uota*) continue ;; esac
+              ls -ldn "$directory"
+              echo "User $(id -u) cannot create files in $directory. Make sure that the volume is not read-only. Then either run" \
+                  "'chown -R $(id -u):$(id -g)' on that directory of the storage server, or set runAsUser of the segment stores to its owner."
+              exit 1
+          done
+        image: pravega/pravega:0.13.0
+        imagePullPolicy: IfNotPresent
+        name: long-term-storage
+        resources:
+          limits:
+            cpu: "2"
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            memory: 4Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /mnt/tier2
+          name: tier2
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: pv-pravega-segment-store
+      terminationGracePeriodSeconds: 120
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: pravega-cluster
+            component: pravega-segmentstore
+            pravega_cluster: pv
+        maxSkew: 1
+        nodeTaintsPolicy: Honor
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: DoNotSchedule
+      - labelSelector:
+          matchLabels:
+            app: pravega-cluster
+            component: pravega-segmentstore
+            pravega_cluster: pv
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      volumes:
+      - configMap:
+          name: pv-pravega-logging
+        name: logging
+      - emptyDir: {}
+        name: heap-dumps
+      - name: tier2
+        persistentVolumeClaim:
+          claimName: pv-tier2
+  updateStrategy:
+    type: RollingUpdate
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app: pravega-cluster
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: pv
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: pravega
+    app.kubernetes.io/part-of: pravega
+    component: pravega-controller
+    pravega_cluster: pv
+  name: pv-pravega-controller
+spec:
+  progressDeadlineSeconds: 1800
+  replicas: 2
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app: pravega-cluster
+      component: pravega-controller
+      pravega_cluster: pv
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
+        pravegagen.io/checksum: d9c216eda8183266
+      labels:
+        app: pravega-cluster
+        app.kubernetes.io/component: controller
+        app.kubernetes.io/instance: pv
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: pravega
+        app.kubernetes.io/part-of: pravega
+        component: pravega-controller
+        pravega_cluster: pv
+    spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app: pravega-cluster
+                  component: pravega-controller
+                  pravega_cluster: pv
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - controller
+        envFrom:
+        - configMapRef:
+            name: pv-pravega-controller
+        image: pravega/pravega:0.13.0
+        imagePullPolicy: IfNotPresent
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /bin/sh
+              - "-c"
+              - |
+                # PID 1 can be a shell that does not forward signals, so this hook sends SIGTERM to its children. It skips zombies, which never exit.
+                # In a shared PID namespace, PID 1 is not part of this container.
+                [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
+                while pids=$(cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\([0-9]*\) (.*) [^ZX] 1 .*/\1/p') && [ -n "$pids" ]; do
+                    [ "$(cat /proc/1/comm)" != java ] || exit 0
+                    kill -TERM $pids
+                    sleep 1
+                done
+        livenessProbe:
+          failureThreshold: 4
+          httpGet:
+            path: /v1/health/liveness
+            port: rest
+          periodSeconds: 15
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 5
+        name: pravega-controller
+        ports:
+        - containerPort: 10080
+          name: rest
+        - containerPort: 9090
+          name: grpc
+        readinessProbe:
+          exec:
+            command:
+            - /bin/sh
+            - "-c"
+            - "[ \"$(curl -fsS -m 4 http://localhost:10080/v1/health/readiness)\" = true ]"
+          failureThreshold: 3
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "1"
+            memory: 1Gi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          failureThreshold: 90
+          httpGet:
+            path: /v1/health/liveness
+            port: rest
+          periodSeconds: 10
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /etc/pravega-logging
+          name: logging
+          readOnly: true
+        - mountPath: /heap-dumps
+          name: heap-dumps
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: pv-pravega-controller
+      terminationGracePeriodSeconds: 60
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 20
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 20
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app: pravega-cluster
+            component: pravega-controller
+            pravega_cluster: pv
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        nodeTaintsPolicy: Honor
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: DoNotSchedule
+      - labelSelector:
+          matchLabels:
+            app: pravega-cluster
+            component: pravega-controller
+            pravega_cluster: pv
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      volumes:
+      - configMap:
+          name: pv-pravega-logging
+        name: logging
+      - emptyDir: {}
+        name: heap-dumps
