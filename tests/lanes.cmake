@@ -259,5 +259,5 @@ node_lane(shipped-images "the image pravega-java17" image-switch shipped-laptop 
 node_lane(shipped-storage "the image pravega-java17 with object stores and outside clients" shipped-amazon shipped-azure shipped-google
   shipped-hdfs shipped-clients)
 
-lane(throughput manual "Real nodes: the throughput benchmark. It needs 19 GiB of memory and 40 GB of disk, which exceeds a hosted runner.")
-node_tests(throughput)
+lane(throughput manual "Real nodes: the benchmarks of throughput and latency. They need 19 GiB of memory and 40 GB of disk, which exceeds a hosted runner.")
+node_tests(throughput compaction)

@@ -4,13 +4,14 @@ from __future__ import annotations
 import json
 import pathlib
 import statistics
+from collections.abc import Callable
 
 from cluster import HERE, Cluster, Failed, Stack
 from health import options, render
 from load import Client, containers
 from moves import BK, CONFIG, PV, TWO_COPIES, ZK
+from prometheus import Object
 
-PAIRS = 10
 LEAST_RATIO = 0.9
 # Both clusters have these resources and this durability: three bookies write each entry and synchronize their journals.
 COMMON: dict[str, object] = {
@@ -53,25 +54,45 @@ def install(cluster: Cluster, pravegagen: pathlib.Path, namespace: str, settings
     return stack
 
 
-def compare(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    hardened, baseline = stacks = [install(cluster, pravegagen, "hardened", {}), install(cluster, pravegagen, "baseline", CHART_DEFAULTS)]
+def install_pair(cluster: Cluster, pravegagen: pathlib.Path, baseline: dict[str, object]) -> list[Stack]:
+    stacks = [install(cluster, pravegagen, "hardened", {}), install(cluster, pravegagen, "baseline", baseline)]
     for stack in stacks:
         stack.wait(600)
         Client(stack, only="write", mebibytes=512).finish()  # This run warms up the JVMs.
+    return stacks
 
-    def median_ratio(name: str, measure, **properties: int) -> float:
-        ratios = []
-        for pair in range(PAIRS):
-            values = {stack: measure(Client(stack, only="write", **properties).finish()) for stack in stacks[::-1 if pair % 2 else 1]}
-            ratios.append(values[hardened] / values[baseline])
-            print(f"      {name}: hardened {values[hardened]:.1f}, baseline {values[baseline]:.1f}", flush=True)
-        print(f"      {name}: median ratio {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})", flush=True)
-        return statistics.median(ratios)
 
-    ratio = median_ratio("MiB/s", lambda result: result["written_mib"] / result["seconds"], mebibytes=640)
-    median_ratio("99th percentile at 5 MiB/s, in ms", lambda result: result["p99_ms"], mebibytes=80, rate=5)
+def median_ratio(stacks: list[Stack], name: str, pairs: int, measure: Callable[[Object], float], **properties: int) -> float:
+    ratios = []
+    for pair in range(pairs):
+        values = {stack: measure(Client(stack, only="write", **properties).finish()) for stack in stacks[::-1 if pair % 2 else 1]}
+        hardened, baseline = (values[stack] for stack in stacks)
+        ratios.append(hardened / baseline)
+        print(f"      {name}: hardened {hardened:.1f}, baseline {baseline:.1f}", flush=True)
+    print(f"      {name}: median ratio {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})", flush=True)
+    return statistics.median(ratios)
+
+
+def compare_latency(stacks: list[Stack]) -> None:
+    median_ratio(stacks, "99th percentile at 5 MiB/s, in ms", 10, lambda result: result["p99_ms"], mebibytes=160, rate=5)
+
+
+def throughput(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    stacks = install_pair(cluster, pravegagen, CHART_DEFAULTS)
+    ratio = median_ratio(stacks, "MiB/s", 5, lambda result: result["written_mib"] / result["seconds"], mebibytes=640)
+    compare_latency(stacks)
     if ratio < LEAST_RATIO:
         raise Failed(f"hardened mode has {ratio:.2f} of the baseline's throughput")
 
 
-CASES = {"throughput": (compare, 1, "cluster.local", 19)}
+def compaction(cluster: Cluster, pravegagen: pathlib.Path) -> None:
+    """The baseline is hardened mode without compaction."""
+    stacks = install_pair(cluster, pravegagen, {f"{BK}.options.{kind}CompactionInterval": "0" for kind in ("minor", "major")})
+    compare_latency(stacks)
+    compacted = [stack.log("bookkeeper-bookie-0").count(" after compaction") for stack in stacks]
+    print(f"      entry logs that the first bookie compacted: hardened {compacted[0]}, baseline {compacted[1]}", flush=True)
+    if not compacted[0] or compacted[1]:
+        raise Failed("only the first cluster should have compacted entry logs")
+
+
+CASES = {"throughput": (throughput, 1, "cluster.local", 19), "compaction": (compaction, 1, "cluster.local", 19)}

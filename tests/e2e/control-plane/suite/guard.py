@@ -139,7 +139,8 @@ def with_settings(cluster, mode):
     for reason, changes in ((None, counts), ("container.count cannot", dict.fromkeys(counts, "8")), ("long-term storage", {storage: "second"}),
                             ("BK_journalDirectories cannot", {(BK, "spec/options/journalDirectories"): "/bk/other"})):
         failures += apply(reason, {(BK, "spec/replicas"): 4, **changes}, "--dry-run=server")
-    for reason, address in ((None, "zk-headless:2181"), (None, "zk-1.zk-headless:2181,zk-2.zk-headless:2181"), (None, "zk-client:2181"),
+    zk = "zookeeper" if "operator" in mode else "zk"  # The upstream operators' default address ignores the ZookeeperCluster.
+    for reason, address in ((None, f"{zk}-headless:2181"), (None, f"{zk}-1.{zk}-headless:2181,{zk}-2.{zk}-headless:2181"), (None, f"{zk}-client:2181"),
                             ("ZK_URL cannot", "other-0.other-headless:2181"), ("ZK_URL cannot", "other-client:2181")):
         failures += cluster.expect(reason, "patch", "configmap/bk-bookie", "--dry-run=server", "-p", json.dumps({"data": {"ZK_URL": address}}))
     failures += rename("PRAVEGA_CLUSTER_NAME", "a", None) + rename(None, "a", "once") + rename("PRAVEGA_CLUSTER_NAME", "b", "once")
