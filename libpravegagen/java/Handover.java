@@ -35,17 +35,20 @@ public class Handover {
     private static final long QUIET_MILLIS = 15_000;
     // This is the lifetime of a client's cached address (CachedPravegaNodeUri).
     private static final long LINGER_MILLIS = 20_000;
-    // If the container map cannot be read for this long, the store stops without a handover.
-    private static final long PATIENCE_MILLIS = 6_000;
+    // A drain also stops the node's ZooKeeper member and bookie. A container that starts during an election fails, and waits 10 seconds.
+    private static final long CONNECTED_MILLIS = 6_000;
+    // If the container map cannot be read for this long, the store stops without a handover. An election takes less.
+    private static final long PATIENCE_MILLIS = 15_000;
 
     private final ZooKeeper zookeeper;
     private final String cluster;
     private final Host self;
     private final long began = System.nanoTime();
     private long lastMove = -1;
+    private volatile long lastConnectionChange;
 
     private Handover(ServiceConfig config) throws IOException {
-        zookeeper = new ZooKeeper(config.getZkURL(), 10_000, event -> { });
+        zookeeper = new ZooKeeper(config.getZkURL(), 10_000, event -> lastConnectionChange = elapsed());
         cluster = "/pravega/" + config.getClusterName() + "/cluster/";
         self = new Host(config.getPublishedIPAddress(), config.getPublishedPort(), null);
     }
@@ -127,7 +130,7 @@ public class Handover {
         }
         if (!own.isEmpty()) {
             long sinceLastChange = Math.max(announced.getCtime() - stat.getMtime(), 0) + elapsed();
-            if (sinceLastChange < QUIET_MILLIS) return false;
+            if (sinceLastChange < QUIET_MILLIS || elapsed() - lastConnectionChange < CONNECTED_MILLIS) return false;
             zookeeper.setData(mapPath, bytes(reassigned(map, registered, staying)), stat.getVersion());
             log("moved the segment containers " + own);
             lastMove = elapsed();

@@ -7,7 +7,7 @@ hand_over() (
     # shellcheck disable=SC2086 # The variables are lists of words.
     set -- $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    timeout 60 java -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$jar:/opt/pravega/lib/*" Handover "$server" "$@" \
+    timeout 75 java -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$jar:/opt/pravega/lib/*" Handover "$server" "$@" \
         2>&1 >/dev/null | tee -a "/proc/$server/fd/1"
 )
 hand_over

@@ -235,7 +235,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=2 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dnetworkaddress.cache.ttl=1 -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -Dpravegaservice.zk.connect.sessionTimeout.milliseconds=90000 -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=2 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -DensemblePlacementPolicy=org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dnetworkaddress.cache.ttl=1 -Dorg.apache.bookkeeper.conf.readsystemproperties=true -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -Dpravegaservice.zk.connect.sessionTimeout.milliseconds=90000 -DreorderReadSequenceEnabled=true -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk-bookie-headless:3181
@@ -447,6 +447,7 @@ spec:
     port: 12345
     protocol: TCP
     targetPort: server
+  publishNotReadyAddresses: true
   selector:
     app: pravega-cluster
     component: pravega-segmentstore
@@ -1122,7 +1123,6 @@ metadata:
     pravega_cluster: pv
   name: pv-pravega-segment-store
 spec:
-  minReadySeconds: 20
   podManagementPolicy: Parallel
   replicas: 3
   selector:
@@ -1135,7 +1135,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 695eeb41d9c290c2
+        pravegagen.io/checksum: 96bc5b891c78cea6
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -1246,6 +1246,7 @@ spec:
             - "[ \"$(curl -fsS -m 4 http://localhost:6061/v1/health/readiness)\" = true ]"
           failureThreshold: 3
           periodSeconds: 10
+          successThreshold: 3
           timeoutSeconds: 5
         resources:
           limits:

@@ -69,8 +69,7 @@ kube::Service headless_service(const SegmentStoreModel& model) {
     service.ports.push_back({std::string(names::kRestPort), *model.rest_port, "TCP", build::target_port(names::kRestPort)});
   }
   service.selector = workload.labels.target;
-  // Clients come by that name as soon as a segment store serves.
-  if (!model.published_address.empty()) service.publish_not_ready_addresses = true;
+  if (model.publishes_not_ready) service.publish_not_ready_addresses = true;
   return service;
 }
 

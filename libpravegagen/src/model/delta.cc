@@ -175,7 +175,7 @@ constexpr DeltaRow kRows[] = {
      "reads the credential variables of custom long-term storage, recognized by their names, from a Secret",
      "ConfigMaps are not confidential", kImages, "0.1"},
     {"D41", "StatefulSet", "spec/minReadySeconds",
-     "makes a rollout wait after each restarted server becomes ready; for bookies and segment stores, this requires Kubernetes 1.34 or "
+     "makes a rollout wait after each restarted ZooKeeper member or bookie becomes ready; for bookies, this requires Kubernetes 1.34 or "
      "later",
      "a server is ready before its clients have reconnected and before it has taken over its share of the work", kApi, "0.1"},
     {"D42", "ConfigMap",

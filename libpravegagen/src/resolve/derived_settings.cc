@@ -142,6 +142,13 @@ void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperReso
   offer("bookkeeper.write.timeout.milliseconds", 10000);
   // Writes to a container pause until it has recovered. By default, a segment store recovers two at a time.
   offer("pravegaservice.container.parallelStarts", 4);
+  // By default, a recovery waits 2 seconds for an unreachable bookie in each batch of 64 entries, and 30 seconds in the last one. Only the
+  // rack-aware policy of BookKeeper's client reads from registered bookies first. It needs no racks. Pravega has no options for this.
+  for (const auto& [name, value] : {std::pair{"org.apache.bookkeeper.conf.readsystemproperties", "true"},
+                                    {"ensemblePlacementPolicy", "org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy"},
+                                    {"reorderReadSequenceEnabled", "true"}}) {
+    if (!has_name(name)) properties.set(name, value);
+  }
 
   // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
   // the 128 MiB that one connection has outstanding in one batch. With a small cache, it must therefore throttle earlier than at 90%.

@@ -28,8 +28,8 @@ namespace {
 
 constexpr std::string_view kSegmentStoreComponent = "segment-store";
 constexpr std::int64_t kSegmentStoreGraceSeconds = 120;
-// A ready segment store has no segment containers yet. The controller waits 10 seconds before it reassigns them (SegmentMonitorLeader),
-// and the segment store reads the assignment every 10 seconds (ZKSegmentContainerMonitor).
+// A segment store reports that it is ready before it has segment containers. The controller waits 10 seconds before it reassigns them
+// (SegmentMonitorLeader), and they then recover.
 constexpr std::int32_t kSegmentStoreRejoinSeconds = 20;
 
 ComponentLabels segment_store_labels(const PravegaResource& resource, const Platform& platform) {
@@ -88,16 +88,24 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   workload.claims_when_deleted.clear();  // it has no claims of its own
   workload.claims_when_scaled.clear();
   workload.pod_management_policy = "Parallel";
-  workload.min_ready_seconds = kSegmentStoreRejoinSeconds;
   workload.termination_grace_period_seconds = kSegmentStoreGraceSeconds;
   workload.priority_class = platform.segment_store_priority;
   workload.pod_annotations = value_or_empty(pravega.segment_store_pod_annotations);
   workload.pod_patch = pass_through(pravega.segment_store_pod_template, "partial PodTemplateSpec");
   const Probes& probes = value_or_empty(pravega.segment_store_probes);
   resolve_health_probes({kSegmentStoreRestPort, "", segment_store_has_tls(resource.spec)}, probes, workload);
+  // A drain ignores minReadySeconds, so the readiness probe waits instead, unless the user has timed it.
+  const auto patches = [&](std::string_view probe) {
+    return std::ranges::any_of(items(at(workload.pod_patch, {"spec", "containers"})),
+                               [&](const Value& container) { return container.find(probe) != nullptr; });
+  };
+  if (probes.readiness_probe || patches("readinessProbe")) {
+    workload.min_ready_seconds = kSegmentStoreRejoinSeconds;
+  } else {
+    workload.readiness.success_threshold = 1 + (kSegmentStoreRejoinSeconds / *workload.readiness.period_seconds);
+  }
   // The writers of a frozen segment store wait until it is killed. Its containers have moved after 30 seconds.
-  const auto times_liveness = [](const Value& container) { return container.find("livenessProbe") != nullptr; };
-  if (!probes.liveness_probe && std::ranges::none_of(items(at(workload.pod_patch, {"spec", "containers"})), times_liveness)) {
+  if (!probes.liveness_probe && !patches("livenessProbe")) {
     workload.liveness.period_seconds = 5;
     workload.liveness.failure_threshold = 6;
   }
@@ -191,6 +199,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   model.names_target_ports = true;
   model.headless_service = names::segment_store_headless(resource.name, value_or_empty(pravega.segment_store_headless_svc_name_suffix));
   model.stateful_set_service = model.headless_service;
+  model.publishes_not_ready = true;
   publish_name(resource, model);
   resolve_certificate(resource, platform, model);
   const TextMap& options = value_or_empty(pravega.options);

@@ -312,7 +312,8 @@ const Table& table_of<PravegaSpec>() {
                   "In operator mode the defaults are: readiness probe after 10s, every 10s, timeout 5s, failure threshold 30; liveness "
                   "probe after 300s, every 15s, timeout 5s, failure threshold 4.",
            .operator_default = "{}",
-           .default_note = "readiness probe every 10s, timeout 5s, failure threshold 3; liveness probe every 5s, timeout 5s, failure "
+           .default_note = "readiness probe every 10s, timeout 5s, failure threshold 3, success threshold 3; liveness probe every 5s, "
+                           "timeout 5s, failure "
                            "threshold 6; a startup probe allows 15 minutes for the server to start",
            .omit_zero = true}),
       field<&Spec::controller_pod_tolerations>(

@@ -124,7 +124,8 @@ def probes(component):
         probe = container(component)[name + "Probe"]
         delay = f"after {probe['initialDelaySeconds']}s, " if "initialDelaySeconds" in probe else ""
         timing = "every {periodSeconds}s, timeout {timeoutSeconds}s, failure threshold {failureThreshold}".format(**probe)
-        parts.append(f"{name} probe {delay}{timing}")
+        successes = f", success threshold {probe['successThreshold']}" if probe.get("successThreshold", 1) > 1 else ""
+        parts.append(f"{name} probe {delay}{timing}{successes}")
     if startup := container(component).get("startupProbe"):
         parts.append(f"a startup probe allows {startup['periodSeconds'] * startup['failureThreshold'] // 60} minutes for the server to start")
     return "; ".join(parts)

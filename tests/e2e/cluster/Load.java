@@ -2,6 +2,7 @@ import io.pravega.client.ClientConfig;
 import io.pravega.client.EventStreamClientFactory;
 import io.pravega.client.admin.ReaderGroupManager;
 import io.pravega.client.admin.StreamManager;
+import io.pravega.client.segment.impl.ServerTimeoutException;
 import io.pravega.client.stream.EventWriterConfig;
 import io.pravega.client.stream.ReaderConfig;
 import io.pravega.client.stream.ReaderGroupConfig;
@@ -95,7 +96,12 @@ public class Load {
                 ReaderGroupConfig.builder().stream("load/" + STREAM).disableAutomaticCheckpoints().build());
         var reader = factory.createReader("reader", group, new ByteBufferSerializer(), ReaderConfig.builder().disableTimeWindows(true).build());
         while (true) {
-            ByteBuffer event = reader.readNextEvent(1000).getEvent();
+            ByteBuffer event = null;
+            try {
+                event = reader.readNextEvent(1000).getEvent();
+            } catch (ServerTimeoutException error) {
+                System.out.println("The reader group's state is unavailable, and the read is repeated: " + error);
+            }
             if (event == null) continue;
             long number = event.getLong();
             int key = (int) (number % KEYS);
