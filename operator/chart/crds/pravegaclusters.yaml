@@ -3202,6 +3202,8 @@ spec:
                     type: string
                   segmentStoreExternalTrafficPolicy:
                     type: string
+                  segmentStoreHandover:
+                    type: boolean
                   segmentStoreHeadlessSvcNameSuffix:
                     default: pravega-segmentstore-headless
                     type: string
