@@ -82,12 +82,17 @@ data:
             [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
         done
     fi
+    zu() {
+        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
+            -jar /opt/libs/zu.jar "$@"
+    }
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
-        # With skipACL, anyone who reaches the AdminServer could download or replace all data. zoo.cfg overrides these options.
-        for option in -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false; do
-            [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"${option%false}"* ]] || SERVER_JVMFLAGS="$option $SERVER_JVMFLAGS"
+        # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
+        # By default, a follower gives a new leader 400 ms to open its port. That leader then waits 20 seconds, which ends clients' sessions.
+        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=500 leader.maxTimeToWaitForEpoch=1000; do
+            [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"-Dzookeeper.${option%=*}="* ]] || SERVER_JVMFLAGS="-Dzookeeper.$option $SERVER_JVMFLAGS"
         done
         export JMXLOCALONLY=${JMXLOCALONLY:-true}
         # Without its transaction log, a server starts from its last snapshot and silently loses the later transactions.
@@ -103,6 +108,9 @@ data:
             if [[ -s $member_list && -s /data/myid ]] && ! grep -q "^server\.$(cat /data/myid)=" "$member_list"; then
                 mv /data/conf /data/conf-removed && rm -r /data/conf-removed
             fi
+            # Curator, the client in Pravega, replaces the members' names by their IP addresses, and this pod can have a new one. Removing a
+            # member that does not exist makes Curator resolve the names again. Its JVM caches the old address for 30 seconds.
+            { sleep 35 && { zu remove "localhost:$CLIENT_PORT" 0 || zu remove "localhost:$CLIENT_PORT" 0; }; } >/dev/null 2>&1 &
         fi
     fi
   log4j-quiet.properties: |
@@ -122,11 +130,6 @@ data:
   pre-stop.sh: |
     #!/usr/bin/env bash
     # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
-
-    zu() {
-        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
-            -jar /opt/libs/zu.jar "$@"
-    }
 
     leave() {
         # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.

@@ -126,9 +126,10 @@ constexpr DeltaRow kRows[] = {
      "Secret",
      "the servers otherwise log every setting, including values from Secrets", kProcesses, "0.1"},
     {"D27", "Service", "spec/ports|spec/publishNotReadyAddresses|spec/type|spec/externalTrafficPolicy|metadata/annotations",
-     "uses named target ports, publishes bookies and external segment stores before they are ready, and keeps the controller's Service "
-     "internal",
-     "a bookie resolves its own name before it is ready, and clients inside the cluster need no load balancer", kTried, "0.1"},
+     "uses named target ports, publishes bookies and segment stores before they are ready, and keeps the controller's Service internal",
+     "a bookie resolves its own name before it is ready, a segment store serves its containers before then, and clients inside the cluster "
+     "need no load balancer",
+     kTried, "0.1"},
     {"D28", "Service", "+|-", "creates a second controller Service for external access",
      "enabling external access then does not change the Service that in-cluster clients use", kApi, "0.1"},
     {"D29", "Job", "+", "adds a Job that stores the ensemble size in ZooKeeper, where members read it before they stop",
@@ -149,8 +150,7 @@ constexpr DeltaRow kRows[] = {
      "data/TOKEN_SIGNING_KEY|data/TLS_ENABLED|data/log.level|data/CONTROLLER_URL|data/WAIT_FOR|data/AUTHORIZATION_ENABLED|data/"
      "K8_EXTERNAL_ACCESS|data/ZK_URL",
      "omits the publicly known token signing key, uses addresses that resolve in any cluster domain, by default lists the ZooKeeper "
-     "members "
-     "instead of their Service, and sets the log level in the logging configuration instead of an environment variable",
+     "members instead of their Service, and sets the log level in the logging configuration instead of an environment variable",
      "a published signing key lets anyone forge tokens, and a server that knows only the Service can reconnect to a silent member",
      kReports, "0.1"},
     {"D35", "ConfigMap", "data/pre-stop.sh|data/env.sh|data/ready.sh|data/zookeeperStart.sh|data/logback.xml|data/logback-quiet.xml",
@@ -175,8 +175,8 @@ constexpr DeltaRow kRows[] = {
      "reads the credential variables of custom long-term storage, recognized by their names, from a Secret",
      "ConfigMaps are not confidential", kImages, "0.1"},
     {"D41", "StatefulSet", "spec/minReadySeconds",
-     "makes a rollout wait after each restarted ZooKeeper member or bookie becomes ready; for bookies, this requires Kubernetes 1.34 or "
-     "later",
+     "makes a rollout wait after each restarted ZooKeeper member or bookie becomes ready, and after each segment store with a custom "
+     "readiness probe; except for ZooKeeper, this requires Kubernetes 1.34 or later",
      "a server is ready before its clients have reconnected and before it has taken over its share of the work", kApi, "0.1"},
     {"D42", "ConfigMap",
      "data/BK_journalMaxSizeMB|data/BK_journalMaxBackups|data/BK_logSizeLimit|data/BK_gcWaitTime|data/BK_minorCompactionInterval|data/"

@@ -372,7 +372,7 @@ struct SegmentStoreModel {
   std::optional<std::int32_t> rest_port;  // when it can be reached from outside the pod
   std::string stateful_set_service;       // spec.serviceName
   std::string headless_service;
-  std::string published_address;     // by which clients are told to come, made of POD_NAME and POD_NAMESPACE; may be empty
+  std::string published_address;     // The address that clients get. It refers to POD_NAME and POD_NAMESPACE, and may be empty.
   bool publishes_not_ready = false;  // A segment store serves its containers before its pod is ready.
   std::vector<ExternalServiceModel> external_services;
   std::vector<PermissionModel> permissions;

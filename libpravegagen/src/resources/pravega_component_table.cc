@@ -313,8 +313,7 @@ const Table& table_of<PravegaSpec>() {
                   "probe after 300s, every 15s, timeout 5s, failure threshold 4.",
            .operator_default = "{}",
            .default_note = "readiness probe every 10s, timeout 5s, failure threshold 3, success threshold 3; liveness probe every 5s, "
-                           "timeout 5s, failure "
-                           "threshold 6; a startup probe allows 15 minutes for the server to start",
+                           "timeout 5s, failure threshold 6; a startup probe allows 15 minutes for the server to start",
            .omit_zero = true}),
       field<&Spec::controller_pod_tolerations>(
           "controllerPodTolerations", {.doc = "Tolerations for the controller pods.", .kubernetes = "[]Toleration", .omit_zero = true}),
