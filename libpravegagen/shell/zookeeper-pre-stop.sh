@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
 
+__ZU_FUNCTION__
+
 leave() {
     # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.
     until zu remove "localhost:$CLIENT_PORT" "$id"; do

@@ -82,16 +82,12 @@ data:
             [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
         done
     fi
-    zu() {
-        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
-            -jar /opt/libs/zu.jar "$@"
-    }
     if [[ $0 == *zookeeperStart.sh ]]; then
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
         # By default, a follower gives a new leader 400 ms to open its port. That leader then waits 20 seconds, which ends clients' sessions.
-        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=500 leader.maxTimeToWaitForEpoch=1000; do
+        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000; do
             [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"-Dzookeeper.${option%=*}="* ]] || SERVER_JVMFLAGS="-Dzookeeper.$option $SERVER_JVMFLAGS"
         done
         export JMXLOCALONLY=${JMXLOCALONLY:-true}
@@ -109,8 +105,16 @@ data:
                 mv /data/conf /data/conf-removed && rm -r /data/conf-removed
             fi
             # Curator, the client in Pravega, replaces the members' names by their IP addresses, and this pod can have a new one. Removing a
-            # member that does not exist makes Curator resolve the names again. Its JVM caches the old address for 30 seconds.
-            { sleep 35 && { zu remove "localhost:$CLIENT_PORT" 0 || zu remove "localhost:$CLIENT_PORT" 0; }; } >/dev/null 2>&1 &
+            # member that does not exist makes Curator resolve the names again. Its JVM and the DNS server can each cache them for 30 seconds.
+            # A Java client would compete with the server for CPU, so this sends a ConnectRequest and a ReconfigRequest as 32-bit words.
+            for delay in 35 70; do
+                {
+                    sleep "$delay" && exec 3<>"/dev/tcp/localhost/$CLIENT_PORT" || exit
+                    send() { printf %b "$(printf %08x "$@" | sed 's/../\\x&/g')" >&3; }
+                    reconfig=16 member_0000=0x30303030 none=0xffffffff
+                    send 44 0 0 0 4000 0 0 16 0 0 0 0 && head -c 40 <&3 && send 32 1 $reconfig $none 4 $member_0000 $none $none $none && cat <&3
+                } >/dev/null 2>&1 &
+            done
         fi
     fi
   log4j-quiet.properties: |
@@ -130,6 +134,11 @@ data:
   pre-stop.sh: |
     #!/usr/bin/env bash
     # Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
+
+    zu() {
+        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
+            -jar /opt/libs/zu.jar "$@"
+    }
 
     leave() {
         # Retry, because the servers do not respond during a leader election. Removing a member twice is harmless.

@@ -86,27 +86,24 @@ std::string_view handover_jar() {
       ;
 }
 
-// Every call has a time limit, because zu.jar waits three minutes for a connection.
-std::string zookeeper_utility(bool is_official) {
+// Every call has a time limit, since zu waits three minutes for a connection; the last one ends within 50 s. Server and hook
+// share a user, or the signal would be refused.
+std::string zookeeper_pre_stop(bool is_official) {
   constexpr std::string_view kOperators =
 #include "shell/zookeeper-zu.sh.inc"
       ;
-  constexpr std::string_view kOfficial =
-#include "shell/zookeeper-official-zu.sh.inc"
-      ;
-  return std::string(is_official ? kOfficial : kOperators);
-}
-
-// The last call of zu ends within 50 seconds. The hook can signal the server because both run as the same user.
-std::string zookeeper_pre_stop(bool is_official) {
   // The operator's image runs the script too, while an ensemble leaves it.
   constexpr std::string_view kServerIsFirst =
 #include "shell/zookeeper-exit-if-pid-1.sh.inc"
       ;
+  constexpr std::string_view kOfficial =
+#include "shell/zookeeper-official-zu.sh.inc"
+      ;
   constexpr std::string_view kScript =
 #include "shell/zookeeper-pre-stop.sh.inc"
       ;
-  return concat({kScript, is_official ? kServerIsFirst : "", kStop});
+  const std::string script = shell_script(kScript, {{"__ZU_FUNCTION__\n", std::string(is_official ? kOfficial : kOperators)}});
+  return concat({script, is_official ? kServerIsFirst : "", kStop});
 }
 
 std::string zookeeper_moved() {

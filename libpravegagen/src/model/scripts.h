@@ -41,10 +41,8 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // Returns the compiled form of java/Handover.java, in Base64.
 [[nodiscard]] std::string_view handover_jar();
 
-// Defines the shell function zu, which reads znodes and removes members. The official image has no zu.jar, and uses zkCli.sh instead.
-[[nodiscard]] std::string zookeeper_utility(bool is_official);
-
-// ZooKeeper's preStop hook. It leaves the ensemble during a scale-down, and stops the server even if that fails.
+// ZooKeeper's preStop: leaves the ensemble when the member is being scaled away, and whatever fails, ends the server. The official
+// image lacks the program that the operator's has for it.
 [[nodiscard]] std::string zookeeper_pre_stop(bool is_official);
 
 // The end of ZooKeeper's env.sh, which every script of the image reads: before a start it gives the members that the volume knows the

@@ -229,10 +229,9 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
     model.config.data.set("logback-quiet.xml", zookeeper_logback("ERROR"));
     jvm_options.emplace_back("-Dlogback.configurationFile=/conf/logback.xml");
   }
-  const bool is_official = is_official_zookeeper(resource.spec);
-  model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_moved() + scripts::zookeeper_utility(is_official) +
-                                      zookeeper_before_start(join(jvm_options, " ")));
-  model.config.data.set("pre-stop.sh", scripts::zookeeper_pre_stop(is_official));
+  model.config.data.set("env.sh",
+                        model.config.data.at("env.sh") + scripts::zookeeper_moved() + zookeeper_before_start(join(jvm_options, " ")));
+  model.config.data.set("pre-stop.sh", scripts::zookeeper_pre_stop(is_official_zookeeper(resource.spec)));
 }
 
 // What runs in a member's container, which depends on its image.
