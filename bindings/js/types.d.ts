@@ -147,6 +147,8 @@ export interface Spread {
 export interface Loss {
   lost: "bookies" | "zookeeperMembers" | "segmentStores" | "controllers" | "nodes" | "zones";
   count: number;
+  /** What ends the pause of writes after the failure. It is omitted if writes do not pause. */
+  writePause?: "timeout" | "failover" | "rescheduling";
   /** The effect while the failed servers, nodes or zones are unavailable. */
   down: Down;
   lostForGood: LostForGood;

@@ -119,6 +119,7 @@ class Spread(Record):
 class Loss(Record):
     lost: Literal["bookies", "zookeeperMembers", "segmentStores", "controllers", "nodes", "zones"]
     count: int
+    writePause: Optional[Literal["timeout", "failover", "rescheduling"]]  #: What ends the pause of writes after the failure. It is omitted if writes do not pause.
     down: Down  #: The effect while the failed servers, nodes or zones are unavailable.
     lostForGood: LostForGood
     arithmetic: list[Rule]
