@@ -1,6 +1,17 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # bookie-ledgers.sh sets the variables.
 __LEDGERS__
+if [ -n "$writable" ]; then
+    find_ledgers
+    others=$(cut -d' ' -f1 /tmp/writable | grep -cvE "$own") || true
+    ((others >= ${ensemble_size:-0})) || fail "Cannot copy the ledgers of $pod: a ledger needs $ensemble_size writable bookies, but only $others would remain." \
+        "Nothing was changed. Run 'pravegagen status' to see which bookies are read-only or down."
+fi
+# The cluster can need this bookie for writes, so a failed drain does not leave it read-only.
+undo() {
+    [ "$(set_read_only false)" != 200 ] || echo "$pod accepts writes again"
+}
+trap '(($? != 1)) || [ -z "$current" ] || undo' EXIT
 writable_rounds=0
 for ((round = 0; ; round++)); do
     [ -z "$writable" ] || writable_rounds=$((writable_rounds + 1))

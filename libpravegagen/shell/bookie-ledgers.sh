@@ -52,6 +52,7 @@ set_read_only() {
         "PUT /api/v1/bookie/state/readonly HTTP/1.0\r\nContent-Length: ${#body}\r\n\r\n$body" | cut -d' ' -f2
 }
 # Prints "LEDGER ID safe" or "LEDGER ID last MISSING" for each ledger that lists an ID of this pod, and "? ID" for a stopped bookie of no pod.
+# "# SIZE" is the ensemble size of an open ledger, which its writer needs for the next one too.
 # An entry is only certain to be on an ack quorum of its bookies, so "last" means that this many of them are missing.
 parse_ledgers() {
     awk -v own="$own" -v any_pod="$any_pod" -v kept="$kept" -v running="${running//$'\n'/ }" '
@@ -68,6 +69,7 @@ parse_ledgers() {
             require(ledger != "" && $0 ~ /^LedgerMetadata[{].* state=(OPEN|IN_RECOVERY|CLOSED),.* ensembles=[{][0-9].*\][}], .*[}]$/)
             size = number("ensembleSize"); write_quorum = number("writeQuorumSize"); ack_quorum = number("ackQuorumSize")
             require(size >= write_quorum && write_quorum >= ack_quorum && write_quorum > 0)
+            if (!/state=CLOSED/) print "#", size
             text = substr($0, index($0, " ensembles={") + 12); sub(/\][}].*/, "", text)
             count = split(text, fragments, /\], /)
             for (f = 1; f <= count; f++) {
@@ -102,7 +104,8 @@ find_ledgers() {
         fail "Cannot identify the bookie of $pod: no cookie has the name of the pod, and these bookie IDs name no pod:$candidates" \
             "Read its ID from current/VERSION on its journal volume, and remove it manually with 'bookkeeper shell decommissionbookie'."
     fi
-    listed=$(grep -v '^?' /tmp/parsed | sort -u)
+    listed=$(grep -v '^[?#]' /tmp/parsed | sort -u)
+    ensemble_size=$(sed -n 's/^# //p' /tmp/parsed | sort -n | tail -n 1)
     ledgers=$(cut -d' ' -f1 <<<"$listed" | sort -un)
     endangered=$(awk '$3 == "last" { print $1 }' <<<"$listed" | sort -un)
 }

@@ -182,6 +182,15 @@ class Removal(JobTest):
                          writable=self.recorded["bookies"])
         self.assertLess(calls.index('{"readOnly":true}'), calls.index("copy"))
 
+    def test_drain_needs_enough_other_writable_bookies(self):
+        calls = self.job("drain", 1, "needs 3 writable bookies, but only 2", writable=self.recorded["bookies"], ledgers=self.ledger((A, B, OWN)))
+        self.assertNotRegex(calls, "put|copy")
+
+    def test_failed_drain_makes_the_bookie_writable(self):
+        files = {"put-1/writable": self.bookies(A, B), "put-1/read_only": self.bookies(OWN), "copy-1/ledgers": None}
+        calls = self.job("drain", 1, "accepts writes again", files, writable=self.recorded["bookies"])
+        self.assertEqual(re.findall('"readOnly":(.*)}', calls), ["true", "false"])
+
     def test_decommission_keeps_the_cookie(self):
         self.assertNotIn("delete", self.job("decommission", 0, "Copying 1 ledger"))
 
