@@ -164,6 +164,8 @@ void read_data_health(const Connection& connection, std::string_view status, con
       const std::string namespace_ = cluster.at("namespace");
       if (reason == "Unbound" || reason == "ExpansionPending")
         event_queries.emplace(namespace_, "involvedObject.kind=PersistentVolumeClaim");
+      if (reason == "NotReady" && finding.value("object", "").starts_with("Pod/"))
+        event_queries.emplace(namespace_, "involvedObject.kind=Pod,type=Warning");
       if (reason == "Scaling" || reason == "Running") event_queries.emplace(namespace_, "reason=FailedCreate");
     }
     const auto read_json = [&](const nlohmann::json& document) {

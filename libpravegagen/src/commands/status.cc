@@ -77,7 +77,8 @@ void take(Document document, ObservedObjects& objects, Diagnostics& diagnostics)
     if (object.kind == "Event") {
       const std::string name(at(object.tree, "involvedObject").text_at("name"));
       // observe_event() compares the UID, which distinguishes objects that have the same name.
-      for (const auto& [version, kind] : {std::pair("v1", "PersistentVolumeClaim"), {"apps/v1", "StatefulSet"}, {"batch/v1", "Job"}}) {
+      for (const auto& [version, kind] :
+           {std::pair("v1", "PersistentVolumeClaim"), {"v1", "Pod"}, {"apps/v1", "StatefulSet"}, {"batch/v1", "Job"}}) {
         const auto involved = objects.find(object_key({version, kind, object.namespace_, name, nullptr, {}}));
         if (involved != objects.end()) observe_event(object.tree, involved->second);
       }

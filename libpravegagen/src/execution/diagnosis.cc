@@ -46,7 +46,14 @@ Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::functi
     return {concat({"FailedCreate: ", masked_message(condition_of(owner, "ReplicaFailure").text_at("message"))}), true};
   const std::vector<Value> pods = cluster.list({"v1", "Pod", target.namespace_}, selector);
   for (const Value& pod : pods) {
-    if (const std::string problem = pod_problem(pod); !problem.empty()) return {concat({metadata_text(pod, "name"), ": ", problem})};
+    std::string problem = pod_problem(pod);
+    if (problem.empty()) continue;
+    if (problem == "ContainerCreating" || problem == "PodInitializing") {
+      const std::vector<Value> warnings = events(concat({"type=Warning,involvedObject.uid=", metadata_text(pod, "uid")}));
+      if (!warnings.empty())
+        problem = concat({warnings.back().text_at("reason"), ": ", masked_message(warnings.back().text_at("message"))});
+    }
+    return {concat({metadata_text(pod, "name"), ": ", problem})};
   }
   // An Event outlives its cause, so it counts only while the controller has no other reason to omit a pod.
   if (std::ssize(pods) >= (target.kind == "Job" ? 1 : desired_replicas(owner)) || !std::ranges::all_of(pods, is_pod_ready)) return {};

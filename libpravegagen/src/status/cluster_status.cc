@@ -49,6 +49,8 @@ class Judge {
       for (const Trouble& trouble : object->troubles) {
         find(title_of(object->kind, object->name), trouble);
         if (!trouble.replace_if.empty()) out_.findings.back().repair = replace_command(*object);
+        if (object->kind == "PersistentVolumeClaim" && trouble.reason == "Terminating")
+          describe_user(*object, out_.findings.back().trouble);
       }
     }
     for (const ObservedObject* object : members_.objects) {
@@ -80,6 +82,19 @@ class Judge {
     if (pod == members_.objects.end()) return {};
     const std::string& namespace_ = out_.cluster.namespace_;
     return concat({"pravegagen apply --replace=", (*pod)->name, namespace_.empty() ? "" : " -n ", namespace_, " FILE"});
+  }
+
+  // Only the running pod keeps Kubernetes from deleting the volume.
+  void describe_user(const ObservedObject& claim, Trouble& trouble) const {
+    const auto user = std::ranges::find_if(members_.objects, [&](const ObservedObject* one) {
+      return one->pod && !one->pod->is_going &&
+             (std::ranges::count(one->pod->claims, claim.name) > 0 || claim.name.ends_with("-" + one->name));
+    });
+    if (user == members_.objects.end()) return;
+    trouble.weight = Weight::blocks;
+    trouble.message =
+        concat({"the PVC is deleted when ", (*user)->name,
+                " stops, so do not restart that pod; to keep the data, set persistentVolumeReclaimPolicy: Retain on its PersistentVolume"});
   }
 
   ComponentStatus& component(Component component) {

@@ -113,7 +113,11 @@ void append_data_health(std::string& out, const ClusterStatus& cluster) {
 
 }  // namespace
 
-std::string cluster_statuses_text(const std::vector<ClusterStatus>& clusters) {
+std::string cluster_statuses_text(std::vector<ClusterStatus> clusters) {
+  // A component works only while those before it do, so this is the order in which to fix them.
+  std::ranges::stable_sort(clusters, {}, [](const ClusterStatus& one) {
+    return one.cluster.kind == "ZookeeperCluster" ? 0 : one.cluster.kind == "BookkeeperCluster" ? 1 : 2;
+  });
   std::string out;
   for (const ClusterStatus& cluster : clusters) {
     if (!out.empty()) out += "\n";

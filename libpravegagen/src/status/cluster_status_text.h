@@ -10,7 +10,7 @@
 namespace pvg {
 
 // A paragraph for each cluster; of many findings of one weight the first ones.
-[[nodiscard]] std::string cluster_statuses_text(const std::vector<ClusterStatus>& clusters);
+[[nodiscard]] std::string cluster_statuses_text(std::vector<ClusterStatus> clusters);
 
 // {"ready", "clusters": [{"kind", "namespace", "name", "conditions", "components", "findings", "status"}]}; "status" is
 // what an operator would write into the custom resource, without times, which nobody here knows.

@@ -169,7 +169,20 @@ void add_container_trouble(const Value& container, std::vector<Trouble>& out) {
     const std::string_view cause = text_at(container, "state.terminated.reason");
     out.push_back(
         {Weight::blocks, std::string(cause), name + ": " + ended(container, "state.terminated"), cause == "Error" ? kIfDataInvalid : ""});
+  } else if (number_at(container, "lastState.terminated.exitCode") != 0) {
+    out.push_back({Weight::note, "Restarted",
+                   concat({name, ": restarts: ", std::to_string(number_at(container, "restartCount")), "; ",
+                           ended(container, "lastState.terminated"), " at ", text_at(container, "lastState.terminated.finishedAt")})});
   }
+}
+
+// A StatefulSet creates the replacement only when the old pod is gone.
+Trouble terminating_trouble(const Value& pod, bool delays_replacement) {
+  std::string message = concat({"the pod is being deleted, and its grace period ends at ", text_at(pod, "metadata.deletionTimestamp")});
+  for (const Value& finalizer : items(at(pod, {"metadata", "finalizers"}))) {
+    if (finalizer.is_string()) message += "; it waits for the finalizer " + finalizer.string();
+  }
+  return {delays_replacement ? Weight::waits : Weight::note, "Terminating", std::move(message)};
 }
 
 // A volume that is still being made keeps a pod waiting, and its claim tells of it. The reason is the same as where no node has room.
@@ -210,7 +223,7 @@ std::vector<Trouble> pod_troubles(const Value& tree) {
     for_each_item(tree, list, [&](const Value& container) { add_container_trouble(container, out); });
   }
   const Value* ready = condition(tree, "Ready");
-  if (out.empty() && !is(ready, "True")) {
+  if (std::ranges::count(out, Weight::note, &Trouble::weight) == std::ssize(out) && !is(ready, "True")) {
     out.push_back({Weight::waits, "NotReady", ready == nullptr ? std::string() : std::string(ready->text_at("message"))});
   }
   return out;
@@ -229,8 +242,13 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   const bool is_going = member_at(tree, "metadata.deletionTimestamp") != nullptr;
   if (!is_going) out.troubles = pod_troubles(tree);
   const Value* owner = controller_of(tree);
-  if (owner != nullptr && owner->text_at("kind") == "Job") return;
-  if (owner != nullptr && owner->text_at("kind") == "StatefulSet" && is_on_lost_node(tree)) {
+  const std::string_view owner_kind = owner == nullptr ? "" : owner->text_at("kind");
+  const std::string_view phase = text_at(tree, "status.phase");
+  if (phase == "Pending" && !is_going && !text_at(tree, "spec.nodeName").empty()) out.awaited = Awaited::start;
+  // A node shutdown or an eviction leaves an ended pod behind, which is not a member of the cluster.
+  if (owner_kind == "Job" || phase == "Failed" || phase == "Succeeded") return;
+  if (is_going) out.troubles = {terminating_trouble(tree, owner_kind == "StatefulSet")};
+  if (owner_kind == "StatefulSet" && is_on_lost_node(tree)) {
     const std::string_view node = text_at(tree, "spec.nodeName");
     out.troubles = {
         {is_going ? Weight::blocks : Weight::waits, "NodeLost",
@@ -250,6 +268,7 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   out.pod = std::move(pod);
   for_each_item(tree, "spec.volumes", [&](const Value& volume) {
     if (volume.find("persistentVolumeClaim") == nullptr) return;
+    out.pod->claims.emplace_back(text_at(volume, "persistentVolumeClaim.claimName"));
     for_each_item(tree, "spec.containers", [&](const Value& container) {
       for (const Value& mount : items(at(container, "volumeMounts"))) {
         if (mount.text_at("name") == volume.text_at("name")) out.claim_mounts.emplace(mount.text_at("mountPath"), mount.text_at("name"));
@@ -262,7 +281,7 @@ std::vector<Trouble> claim_troubles(const Value& tree) {
   const std::string_view phase = text_at(tree, "status.phase");
   if (phase == "Lost") return {{Weight::blocks, "Lost", "the PersistentVolume of this PVC no longer exists", kIfVolumeLost}};
   if (member_at(tree, "metadata.deletionTimestamp") != nullptr) {
-    return {{Weight::note, "Terminating", "the PVC is deleted as soon as no pod uses it", "If its pod must keep running"}};
+    return {{Weight::note, "Terminating", "the PVC is deleted as soon as no pod uses it", "If other servers have replicas of its data"}};
   }
   if (phase == "Bound") return {};
   const std::string_view storage_class = text_at(tree, "spec.storageClassName");
@@ -402,6 +421,13 @@ void observe_event(const Value& event, ObservedObject& object) {
   } else if (object.awaited == Awaited::expansion && reason == "VolumeResizeFailed") {
     object.troubles = {{Weight::note, "ExpansionFailed", concat({object.troubles.front().message, ": ", message})}};
     object.awaited = Awaited::nothing;
+  } else if (object.awaited == Awaited::start &&
+             (reason == "FailedAttachVolume" || reason == "FailedMount" || reason == "FailedCreatePodSandBox")) {
+    // A failed mount also follows a failed attachment, which is then the cause. Kubernetes retries all three.
+    for (Trouble& trouble : object.troubles) {
+      if (trouble.weight == Weight::waits && trouble.reason != "FailedAttachVolume")
+        trouble = {Weight::waits, std::string(reason), message};
+    }
   } else if (object.awaited == Awaited::pod && reason == "FailedCreate") {
     const std::string time(
         std::max({event.text_at("lastTimestamp"), event.text_at("eventTime"), text_at(event, "series.lastObservedTime")}));

@@ -52,6 +52,7 @@ struct ObservedPod {
   bool is_ready = false;
   bool is_going = false;
   std::string creation_time;
+  std::vector<std::string> claims;  // The names of its PVCs.
 };
 
 // The latest FailedCreate Event of a StatefulSet or a Job.
@@ -67,7 +68,7 @@ struct DataHealth {
 };
 
 // Kubernetes reports a failure to provide these only in an Event.
-enum class Awaited : std::uint8_t { nothing, volume, expansion, pod };
+enum class Awaited : std::uint8_t { nothing, volume, expansion, pod, start };
 
 struct ObservedObject {
   ClusterName cluster;
@@ -92,7 +93,7 @@ struct ObservedObject {
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.
 [[nodiscard]] std::optional<ObservedObject> observed_object(const ComparedObject& object);
 
-// Records an Event about the object, if it explains why the object still waits for a volume, an expansion or a pod.
+// Records an Event about the object, if it explains why the object still waits for a volume, an expansion, a pod or its start.
 void observe_event(const Value& event, ObservedObject& object);
 
 }  // namespace pvg
