@@ -378,6 +378,8 @@ export interface Blocker {
 export interface Stages {
   /** Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty. */
   blockers: Blocker[];
+  /** The values of the option `accept` that match a finding. It is omitted if there are none. */
+  accepted?: string[];
   /** Merge patches that bring the records on the PVCs up to date with the running cluster (docs/change-checks.md). Only a live plan has them. They do not count as changes. */
   records?: RecordPatch[];
   /** Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list. */
@@ -411,6 +413,8 @@ export interface Stage {
   /** The component that the stage changes. Empty if the stage affects several components. */
   component: string;
   risk: "none" | "rolling" | "disruptive" | "irreversible" | "data loss" | "forbidden";
+  /** True if the stage belongs to the option `replace`. Otherwise, it is omitted. */
+  replacement?: boolean;
   notes: string[];
   actions: Action[];
   /** Steps that run after the actions and wait for them to take effect. */

@@ -3,25 +3,33 @@ node=__ZNODE__
 ledgers=__LEDGERS__
 zk() { output=$(timeout 600 zkCli.sh -server __SERVERS__ "$@" 2>&1); }
 is_missing() { grep -qxF "Node does not exist: $1" <<<"$output"; }
-for path in available available/readonly; do
-    zk ls "$ledgers/$path"
-    if is_missing "$ledgers/$path"; then continue; fi
-    if ! list=$(grep -x '\[.*\]' <<<"$output"); then
-        echo "$output"
-        exit 1
-    fi
-    bookies=$(tr -d '[] ' <<<"$list" | tr ',' '\n' | grep -vx -e readonly -e '')
-    if [ -n "$bookies" ]; then
-        echo "The metadata was not deleted, because these bookies are still running: $bookies"
-        exit 1
-    fi
-done
-remove() {
-    zk deleteall "$1"
-    echo "$output"
-    zk stat "$1"
-    echo "$output"
-    is_missing "$1"
+refuse() {
+    echo "The metadata was not deleted, because $1"
+    exit 1
 }
-[[ $ledgers == "$node"/* ]] || remove "$ledgers" || exit
-remove "$node"
+trees=("$node")
+[[ $ledgers == "$node"/* ]] || trees=("$ledgers" "$node")
+for tree in "${trees[@]}"; do
+    zk ls -R "$tree"
+    status=$?
+    if is_missing "$tree"; then continue; fi
+    if ((status != 0)) || ! grep -qxF "$tree" <<<"$output"; then refuse "$tree cannot be listed: $(tail -n 20 <<<"$output")"; fi
+    if [[ $tree != "$node" && $output == *$'\n'"$tree"/* ]] && ! grep -qxF -e "$tree/INSTANCEID" -e "$tree/LAYOUT" <<<"$output"; then
+        refuse "$tree is not the ledger root of a BookKeeper cluster"
+    fi
+    # Bookies register below their ledger root, which can be anywhere in the tree.
+    bookies=$(awk -v own="$ledgers" '/^\// { paths[$0] } END {
+        for (path in paths) {
+            root = path
+            if (!sub(/\/available\/(readonly\/)?[^\/]+$/, "", root) || path == root "/available/readonly") continue
+            if (root == own || (root "/INSTANCEID") in paths || (root "/LAYOUT") in paths) print path
+        } }' <<<"$output") || refuse "the bookies cannot be listed"
+    [ -z "$bookies" ] || refuse "these bookies are still running: $bookies"
+done
+for tree in "${trees[@]}"; do
+    zk deleteall "$tree"
+    echo "$output"
+    zk stat "$tree"
+    echo "$output"
+    is_missing "$tree" || exit
+done

@@ -22,6 +22,7 @@ TEST(Codes, EachIsInACase) {
     if (facts.code == Code::unknown_question || facts.code == Code::image_without_fixes || facts.code == Code::last_replica) continue;
     // These require a live cluster, so tests/simulation has them.
     if (facts.code == Code::foreign_object || facts.code == Code::still_used || facts.code == Code::retained_volumes) continue;
+    if (facts.code == Code::terminating_claims) continue;
     EXPECT_NE(all.find("[" + code_text(facts.code) + "]"), std::string::npos)
         << code_text(facts.code) << " (" << facts.name << ") is in no case of golden/";
   }

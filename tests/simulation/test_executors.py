@@ -10,16 +10,19 @@ from cluster.kubectl import Kubectl
 from cluster.objects import PVC, has_condition, merged
 from cluster.resources import BK, PV, ZK, resource
 from scenarios import (
+    ALL_KINDS,
     BOOKKEEPER,
     CONFIGURE_ZOOKEEPER,
     HARDENED,
     LARGE_ZOOKEEPER,
     NO_CHANGE,
     ONE_NODE,
+    OPERATOR_MODE,
     UPSTREAM_BOOKKEEPER,
     ZOOKEEPER,
     Change,
     Deployment,
+    Input,
     restart,
     scale,
     upgrade,
@@ -164,6 +167,44 @@ class Scenarios:
         self.cluster.settle()
         self.finish()
 
+    def assert_rejected(self, code):
+        outcome = self.driver.run(self.world)
+        self.assertEqual(outcome.state, "rejected", format_trace(self.world))
+        self.assertIn(code, outcome.details)
+
+    def test_deleted_claims_block_a_rollout(self):
+        for change, claim in ((upgrade(BK, "4.17.3"), "ledger-bk-bookie-1"), (restart("bookie"), "journal-bk-bookie-0"),
+                              (CONFIGURE_ZOOKEEPER, "data-zk-2"), (upgrade(PV, "0.13.0"), "pravega-tier2")):
+            with self.subTest(claim):
+                self.start(HARDENED, change)
+                self.cluster.delete(PVC, claim)
+                pods = self.cluster.uids("Pod")
+                self.assert_rejected("PVG1921")
+                self.cluster.settle()
+                self.assertEqual(self.cluster.uids("Pod"), pods)
+
+    def test_finished_upgrade_cannot_be_rolled_back_with_on_delete(self):
+        self.start(OPERATOR_MODE, upgrade(PV, "0.13.0") + upgrade(BK, "0.13.0"))
+        self.finish()
+        upgraded = self.world.input.change
+        self.world.input = Input(OPERATOR_MODE, upgraded + Change("annotate the bookies", {BK: {"annotations": {"a": "b"}}}))
+        self.cluster.completed_jobs.clear()
+        self.finish()
+        self.assertIn("bk-bookie-copies", self.cluster.completed_jobs)
+        for key, pod in ((PV, None), (BK, "bk-bookie-1")):
+            if pod:
+                self.cluster.fail_pod(pod)
+            self.world.input = Input(OPERATOR_MODE, upgraded + upgrade(key, "0.12.0"))
+            self.assert_rejected("PVG1904")
+
+    def test_unfinished_rollout_permits_only_its_previous_version(self):
+        self.start(HARDENED, upgrade(BK, "4.17.3-missing"))
+        self.assertEqual(self.driver.run(self.world).state, "blocked")
+        self.world.input = Input(HARDENED, upgrade(BK, "4.17.1"))
+        self.assert_rejected("PVG1904")
+        self.world.input = self.world.old_input
+        self.finish()
+
     def test_stopped_members_start_before_the_size_is_stored(self):
         self.start(ZOOKEEPER, NO_CHANGE)
         events.scale_to(self.world, "zk", 1)
@@ -249,7 +290,7 @@ class ClientScenarios(Scenarios):
 class KubectlScenarios(ClientScenarios):
     def test_deletion_works_without_raw_requests(self):
         def run_behind_proxy(kubectl, command, run=Kubectl.run):
-            if command.verb != "delete" or "raw" not in command.flags:
+            if "raw" not in command.flags:
                 return run(kubectl, command)
             rejected.append(command)
             return 1, "", "Error from server (NotFound): the server could not find the requested resource\n"
@@ -304,6 +345,34 @@ class ApplyTest(KubectlScenarios, unittest.TestCase):
         self.start(ZOOKEEPER, scale(ZK, 5), Event(reject_pod, "apply Job/"))
         self.assert_blocked("FailedCreate: exceeded quota")
         self.assertLess(self.cluster.seconds, 1800)
+
+    def test_terminating_pod_with_a_stale_condition_can_be_replaced(self):
+        self.start(BOOKKEEPER, NO_CHANGE)
+        self.cluster.delete("Pod", "bk-bookie-1")
+        self.world.input.replace = ("bk-bookie-1",)
+        with self.driver.connect(self.cluster) as gateway:
+            output = self.driver.command(gateway, self.world.input, "plan", "--from-cluster")[1]
+        self.assertIn("Force-delete Pod/bk-bookie-1", output)
+
+    def test_namespace_administrator_needs_no_cluster_scoped_permissions(self):
+        self.start(ALL_KINDS, restart("controller"))
+        self.cluster.forbidden_objects = ("PersistentVolume", "ClusterRole", "ClusterRoleBinding")
+        with self.driver.connect(self.cluster) as gateway:
+            code, output, errors = self.driver.command(gateway, self.world.input, "apply", "--yes")
+        self.assertEqual(code, 0, errors)
+        self.assertIn("You may not read PersistentVolume/default-pravega-tier2", output)
+        self.assertEqual(self.driver.tear_down(self.world, True).state, "done")
+        self.assertEqual(sorted(kind for kind, _ in self.cluster.objects), sorted(self.cluster.forbidden_objects))
+        self.world.input.restart = ()
+        self.assert_blocked("cluster administrator")
+        self.assertEqual(self.cluster.workloads(), [])
+
+    def test_plan_states_the_record_of_a_stopped_cluster(self):
+        self.start(BOOKKEEPER, NO_CHANGE)
+        self.driver.tear_down(self.world, False)
+        with self.driver.connect(self.cluster) as gateway:
+            output = self.driver.command(gateway, self.world.input, "plan", "--from-cluster")[1]
+        self.assertRegex(output, "StatefulSet/bk-bookie had version 4.17.2.*GitOps tools do not update")
 
     def test_dry_run_prints_the_plan_and_writes_nothing(self):
         self.start(BOOKKEEPER, scale(BK, 4))

@@ -325,6 +325,7 @@ class Stages(Record):
     """The output of pravegagen plan and pravegagen teardown with -o json."""
 
     blockers: list[Blocker]  #: Changes that would lose data or cannot be applied. If there are any blockers, the list of stages is empty.
+    accepted: Optional[list[str]]  #: The values of the option `accept` that match a finding. It is omitted if there are none.
     records: Optional[list[RecordPatch]]  #: Merge patches that bring the records on the PVCs up to date with the running cluster (docs/change-checks.md). Only a live plan has them. They do not count as changes.
     findings: Optional[list[ChangeFinding]]  #: Everything that the change checks found, including accepted findings and changes that the plan makes safe. Only plan prints this list.
     stages: list[Stage]  #: The stages, in execution order. Start a stage only after the last gate of the previous stage has passed.
@@ -350,6 +351,7 @@ class Stage(Record):
     title: str
     component: str  #: The component that the stage changes. Empty if the stage affects several components.
     risk: Literal["none", "rolling", "disruptive", "irreversible", "data loss", "forbidden"]
+    replacement: Optional[bool]  #: True if the stage belongs to the option `replace`. Otherwise, it is omitted.
     notes: list[str]
     actions: list[Action]
     gates: list[Action]  #: Steps that run after the actions and wait for them to take effect.

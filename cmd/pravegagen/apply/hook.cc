@@ -5,6 +5,7 @@
 #include "apply/run_stages.h"
 #include "apply/transport.h"
 #include "apply/update.h"
+#include "cli/messages.h"
 #include "cli/options.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
@@ -38,13 +39,15 @@ Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, praveg
   if (parts[1] != pvg::checksum(pravegagen::render(inputs.list, options).output())) {
     throw Stopped(
         kInvalidInput,
-        "nothing was changed: the hook and the plugin render different manifests; set the parameter hookImage to the plugin's image");
+        "nothing was changed: the hook and the plugin render different manifests; set the parameter hookImage to the plugin's image, "
+        "and then run 'argocd app terminate-op', because a running sync keeps its old parameters");
   }
   state_ = {"v1", "ConfigMap", options.default_namespace, std::string(parts[0])};
   const Value state = Transport(session).find(state_);
   if (!state.is_null() && at(state, {"metadata", "labels"}).text_at("app.kubernetes.io/name") != kHookName)
     throw Stopped(kDifferences, "nothing was changed: " + state_.title() + " belongs to another application");
   const Value handled = parse_json(std::string(at(state, "data").text_at("handled")));
+  const Value accepted = parse_json(std::string(at(state, "data").text_at("accepted")));
   options.format = pravegagen::Format::json;
   const Value all = parse_json(std::string(pravegagen::fill_defaults(inputs.list, options).output()));
   for (Value resource : all.find("items") == nullptr ? Value::List{all} : items(at(all, "items"))) {
@@ -53,8 +56,8 @@ Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, praveg
     const Value* known = handled.find(reconcile::resource_title(resource));
     resource.set("status", Value::map({{"pravegagen", Value::map({{"handled", known == nullptr ? requests : *known}})}}));
     reconcile::add_pending_requests(resource, requests, options.restart, options.replace);
-    for (std::string& key : reconcile::comma_separated(reconcile::annotation(resource, "accept")))
-      options.accepted.push_back(std::move(key));
+    acknowledgments_.emplace_back(resource, at(accepted, reconcile::resource_title(resource)), parts[1], false).add_valid(options.accepted);
+    for (const std::string& value : acknowledgments_.back().used()) print_note(reconcile::used_acknowledgment_text(value));
     resources_.push_back(std::move(resource));
   }
 }
@@ -68,17 +71,20 @@ void Hook::accept_restarts(const Value& plan) {
     session_.run(workload.namespace_, {"patch", kubectl_argument(workload), "--type=merge", "--field-manager=pravegagen", "-p",
                                        compact_json(pvg::annotation_patch(pvg::kRestartAnnotation, pvg::kRestartRequested))});
   }
-  record(false);
+  record(Progress::started, plan);
 }
 
-void Hook::record(bool is_replaced) {
+void Hook::record(Progress progress, const Value& plan) {
   Value handled;
-  for (const Value& resource : resources_) {
-    handled.set(reconcile::resource_title(resource),
-                reconcile::handled_requests(resource, reconcile::written_requests(resource), true, is_replaced));
+  Value accepted;
+  for (std::size_t i = 0; i < resources_.size(); ++i) {
+    const Value& resource = resources_[i];
+    const std::string title = reconcile::resource_title(resource);
+    handled.set(title, reconcile::handled_requests(resource, reconcile::written_requests(resource), true, progress >= Progress::replaced));
+    accepted.set(title, acknowledgments_[i].record(at(plan, "accepted"), progress == Progress::done));
   }
   const Value metadata = Value::map({{"name", state_.name}, {"labels", Value::map({{"app.kubernetes.io/name", kHookName}})}});
-  const Value data = Value::map({{"handled", compact_json(handled)}});
+  const Value data = Value::map({{"accepted", compact_json(accepted)}, {"handled", compact_json(handled)}});
   session_.run(state_.namespace_, server_side_apply("pravegagen"),
                compact_json(Value::map({{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", metadata}, {"data", data}})));
 }

@@ -1,12 +1,14 @@
 // The state of `apply --hook`: it takes its requests from annotations, as the operator does, and records them in a ConfigMap.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
 #include "apply/session.h"
 #include "io/inputs.h"
 #include "operations/operation.h"
+#include "reconcile/acknowledgments.h"
 
 namespace cli {
 
@@ -23,14 +25,15 @@ class Hook {
 
   // Stores the restarts of the plan in the workloads, where every later plan finds them, and then records them as handled.
   void accept_restarts(const pvg::Value& plan);
-  void record_completion() { record(true); }
+  // `replaced` means that the plan has no replacement left.
+  enum class Progress : std::uint8_t { started, replaced, done };
+  void record(Progress progress, const pvg::Value& plan);
 
  private:
-  void record(bool is_replaced);
-
   Session& session_;
   pvg::ObjectRef state_;
-  std::vector<pvg::Value> resources_;  // Each has its handled requests in its status.
+  std::vector<pvg::Value> resources_;                             // Each has its handled requests in its status.
+  std::vector<pvg::reconcile::Acknowledgments> acknowledgments_;  // One entry for each resource.
 };
 
 }  // namespace cli

@@ -127,7 +127,8 @@ void write_records(Session& session, const Value& plan) {
 // Returns the plan that the live objects still need.
 using Replan = std::function<Value()>;
 
-int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pvg::execution::Policy& policy, const Replan& replan) {
+int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pvg::execution::Policy& policy, const Replan& replan,
+                  const std::function<void()>& after_replacement) {
   if (at(plan, "stages").empty()) {
     write_records(session, plan);
     return kSuccess;
@@ -135,7 +136,7 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   pvg::execution::KnownContent known;
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
-  run_stages(session, plan, policy, known);
+  run_stages(session, plan, policy, known, after_replacement);
   // Only waits follow the confirmed plan. Any other remaining work needs a new confirmation.
   while (replan) {
     Transport cluster(session);
@@ -170,16 +171,17 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(reads, session)) + "\n");
   std::optional<Hook> hook;
   if (arguments.has("hook")) hook.emplace(arguments.value("hook"), session, inputs, options);
-  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
-    return session.run_once(namespace_, std::move(words), is_quiet, output);
+  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, std::string& output, std::string* errors) {
+    return session.run_once(namespace_, std::move(words), output, errors);
   };
+  LiveReader reader(get);
   const auto dry_run = [&](const std::string& namespace_, const std::vector<std::string>& words, std::string_view input) {
     return session.attempt(namespace_, words, input).output;
   };
   const auto read_live = [&](const pravegagen::Options& given, Inputs& live) {
-    if (Failure failure = answer_reads(reads, given, get, live); failure || teardown) return failure;
+    if (Failure failure = reader.answer(reads, given, live); failure || teardown) return failure;
     add_admitted_objects(inputs, given, dry_run, live);
-    return read_independent_pods(inputs, given, get, live);
+    return reader.read_independent_pods(inputs, given, live);
   };
   options.format = pravegagen::Format::json;
   const Replan replan = teardown ? Replan() : [&] {
@@ -219,8 +221,12 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
       continue;
     }
     const auto run = [&] {
-      const int code = run_confirmed(session, plan, live, policy_for(options, hook.has_value()), replan);
-      if (hook) hook->record_completion();
+      const auto after_replacement = [&] {
+        if (hook && !options.replace.empty()) hook->record(Hook::Progress::replaced, plan);
+      };
+      if (hook && !at(plan, "accepted").empty()) hook->record(Hook::Progress::started, plan);
+      const int code = run_confirmed(session, plan, live, policy_for(options, hook.has_value()), replan, after_replacement);
+      if (hook) hook->record(Hook::Progress::done, plan);
       return code;
     };
     if (confirmed == plan) return run();

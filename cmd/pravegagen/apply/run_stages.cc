@@ -123,12 +123,14 @@ Execution execution_of(const pvg::Value& plan) {
   return out;
 }
 
-void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known) {
+void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known,
+                std::function<void()> after_replacement) {
   policy.updates_unchanged = true;
   if (session.has_timeout()) policy.stall_seconds = 0;
   pvg::execution::RevertDetector reverts;
   std::string previous;
   for (Execution execution = execution_of(plan); !execution.tasks().empty();) {
+    if (after_replacement && !execution.has_replacement()) std::exchange(after_replacement, {})();
     const pvg::Value stage = execution.tasks().front().stage;
     const std::string position = std::to_string(integer_at(stage, {"number"})) + " of " + std::to_string(items(at(plan, "stages")).size());
     if (std::exchange(previous, position) != position) session.display().begin_stage("Stage " + position + ": " + stage_heading(stage));

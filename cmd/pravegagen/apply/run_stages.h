@@ -1,6 +1,7 @@
 // Drives the library's executor through a confirmed plan: it sends the writes, pauses during waits, and shows the progress.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "apply/session.h"
@@ -15,7 +16,9 @@ namespace cli {
 
 [[nodiscard]] pvg::execution::Execution execution_of(const pvg::Value& plan);
 
-// Records the written objects in `known`. Throws Stopped.
-void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known);
+// Records the written objects in `known`. `after_replacement` is called before the first step that follows all replacements. Throws
+// Stopped.
+void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known,
+                std::function<void()> after_replacement = {});
 
 }  // namespace cli

@@ -52,8 +52,9 @@ std::string Session::open() {
   return connection_.description();
 }
 
-Failure Session::run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output) {
-  Reply reply = call(namespace_, std::move(words), {}, std::nullopt, is_quiet);
+Failure Session::run_once(std::string_view namespace_, Words words, std::string& output, std::string* errors) {
+  Reply reply = call(namespace_, std::move(words), {}, std::nullopt, errors != nullptr);
+  if (errors != nullptr) *errors = std::move(reply.errors);
   output = std::move(reply.output);
   return reply.failure;
 }
@@ -63,7 +64,8 @@ Session::Reply Session::send(std::string_view namespace_, const Words& words, st
   Reply reply = call(namespace_, words, input, limit);
   if (!reply.failure) return reply;
   const Clock::time_point failed_at = Clock::now();
-  while (call({}, {"get", "--raw=/version"}, {}, kProbeLimit).failure) {
+  // A raw request would omit the path prefix of a proxy.
+  while (call({}, {"version"}, {}, kProbeLimit).failure) {
     if (!is_disconnected_) {
       display_.print_output(reply.errors);
       display_.set_detail("Cannot reach the API server; retrying");

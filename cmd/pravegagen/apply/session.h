@@ -51,8 +51,8 @@ class Session {
   [[nodiscard]] std::string open();
   [[nodiscard]] const std::string& default_namespace() const { return default_namespace_; }
 
-  // Runs kubectl once. Unless `is_quiet`, it uses this process's standard error, where an authentication plugin can show its instructions.
-  [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, bool is_quiet, std::string& output);
+  // Runs kubectl once. Without `errors`, it uses this process's standard error, where an authentication plugin can show its instructions.
+  [[nodiscard]] Failure run_once(std::string_view namespace_, Words words, std::string& output, std::string* errors);
   // Runs kubectl once. After a lost connection, it waits until the API server is reachable and then returns the failure, so that the caller
   // can check the preconditions of a write again.
   [[nodiscard]] Reply send(std::string_view namespace_, const Words& words, std::string_view input = {});

@@ -136,12 +136,14 @@ std::set<std::string> namespaces_of(const Inputs& inputs, const pravegagen::Opti
   return out;
 }
 
-// One look at the clusters; nothing when they could not be looked at.
-Failure look(const Connection& connection, const std::set<std::string>& namespaces, const ReadStream& read) {
+// Reads the objects of the clusters once.
+Failure look(const Connection& connection, const std::set<std::string>& namespaces, std::chrono::steady_clock::time_point deadline,
+             const ReadStream& read) {
   for (const std::string& namespace_ : namespaces) {
     const std::vector<std::string> words = {"get", std::string(kKinds), "-o", "json"};
     const std::string stream = "kubectl" + std::string(namespace_.empty() ? "" : " -n ") + namespace_;
-    if (Failure failure = connection.run(namespace_, {words, [&](std::string_view bytes) { read(stream, bytes); }})) return failure;
+    const KubectlCall call{.words = words, .take_output = [&](std::string_view bytes) { read(stream, bytes); }, .deadline = deadline};
+    if (Failure failure = connection.run(namespace_, call)) return failure;
     read(stream, {});
   }
   return std::nullopt;
@@ -178,7 +180,13 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
       watch.read(stream, bytes);
       json.read(stream, bytes);
     };
-    if (const Failure failure = look(connection, namespaces, read)) return io_failure(*failure);
+    // The last attempt starts when the time is up, so it gets a few seconds of its own. A broken connection must not use all of the time.
+    const auto limit = std::clamp<Clock::duration>(end - Clock::now(), std::chrono::seconds(10), std::chrono::seconds(90));
+    if (const Failure failure = look(connection, namespaces, given.has("wait") ? Clock::now() + limit : Clock::time_point::max(), read)) {
+      if (Clock::now() >= end) return io_failure(*failure);
+      sleep_for(kPause);
+      continue;
+    }
     const pravegagen::Result first = json.status();
     const auto left = end - Clock::now();
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
@@ -257,6 +265,7 @@ Command status_command() {
       "  0  All clusters are ready\n"
       "  1  A cluster is not ready\n"
       "  3  Cluster not found, or invalid input\n"
+      "  4  kubectl failed (with --wait, it is retried until the timeout)\n"
       "  5  A cluster is blocked and needs manual action (with --live, the code is 1)\n",
       run_options(connection_options({kResources, kWait, kLiveStreams, kWatch, kNamespace})),
       "  # Check all clusters in the current namespace, or one cluster by name\n"

@@ -1,16 +1,22 @@
 #include "io/old_state.h"
 
 #include <algorithm>
+#include <chrono>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "catalog/secrets.h"
+#include "cli/messages.h"
 #include "cli/options.h"
 #include "io/admission.h"
 #include "io/connection.h"
+#include "io/platform.h"
 #include "plan/live_query.h"
 #include "text/trim.h"
+#include "value/json_writer.h"
 #include "value/reader.h"
 
 namespace cli {
@@ -27,15 +33,15 @@ pvg::Value parsed_step(const pravegagen::Result& step) {
 }
 
 Failure ask_kubectl(Connection connection, const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
-  const auto get = [&](const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output) {
+  LiveReader reader([&](const std::string& namespace_, std::vector<std::string> words, std::string& output, std::string* errors) {
     KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
-    if (is_quiet) call.take_errors = [](std::string_view /*ignored*/) {};
+    if (errors != nullptr) call.take_errors = [&](std::string_view bytes) { *errors += bytes; };
     return connection.run(namespace_, std::move(call));
-  };
+  });
   // Invalid input has no reads, so kubectl is not run.
   const std::vector<pvg::Value> reads = requested_reads(pravegagen::next({}, resources.list, options));
   if (!reads.empty()) connection.pin_if_configured();
-  Failure failure = answer_reads(reads, options, get, live);
+  Failure failure = reader.answer(reads, options, live);
   const auto dry_run = [&](const std::string& namespace_, std::vector<std::string> words, std::string_view input) {
     std::string output;
     static_cast<void>(connection.run(
@@ -43,14 +49,34 @@ Failure ask_kubectl(Connection connection, const Inputs& resources, const praveg
     return output;
   };
   if (!failure && !reads.empty()) add_admitted_objects(resources, options, dry_run, live);
-  if (!failure && !reads.empty()) failure = read_independent_pods(resources, options, get, live);
+  if (!failure && !reads.empty()) failure = reader.read_independent_pods(resources, options, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
+}
+
+bool is_cluster_scoped_read(const pvg::Value& read) { return pvg::is_cluster_scoped(read.text_at("kind")); }
+
+// kubectl has one exit code for all failures, but it prints the reason code of the API server. An unrecognized error is never tolerated.
+enum class ReadError : std::uint8_t { other, unknown_type, forbidden };
+
+ReadError read_error(std::string_view errors) {
+  ReadError out = ReadError::other;
+  for (const std::string_view line : pvg::split(errors, '\n')) {
+    if (line.starts_with("Error from server (Forbidden)")) {
+      out = ReadError::forbidden;
+    } else if (line.starts_with("error: the server doesn't have a resource type")) {
+      out = std::max(out, ReadError::unknown_type);
+    } else if (line.starts_with("Error") || line.starts_with("error")) {
+      return ReadError::other;
+    }
+  }
+  return out;
 }
 
 // Reads with the same key are combined into one call of kubectl. Optional kinds are separated by API group, because kubectl fails entirely
 // if one type is unknown.
 std::string call_key(const pvg::Value& read) {
+  if (is_cluster_scoped_read(read)) return std::string(read.text_at("id"));
   const std::string_view group = read.find("name") != nullptr            ? "named"
                                  : read.text_at("kind") == "Pod"         ? read.text_at("labelSelector")
                                  : read.find("labelSelector") != nullptr ? read.text_at("apiVersion")
@@ -96,26 +122,53 @@ std::vector<pvg::Value> requested_reads(const pravegagen::Result& step) {
   return out;
 }
 
-Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get, Inputs& live) {
+// Only a missing permission or a missing CRD counts as an empty answer.
+Failure LiveReader::get_optional(std::span<const pvg::Value> reads, std::string& output) {
+  constexpr int kAttempts = 3;
+  const pvg::Value& first = reads.front();
+  const std::vector<std::string> words = get_arguments(reads);
+  for (int attempt = 1;; ++attempt) {
+    std::string errors;
+    output.clear();
+    Failure failure = get_(std::string(first.text_at("namespace")), words, output, &errors);
+    const ReadError error = read_error(errors);
+    if (!failure || error == ReadError::unknown_type) return std::nullopt;
+    if (error == ReadError::forbidden && is_cluster_scoped_read(first)) {
+      output = compact_json(pvg::unreadable_object(first.text_at("apiVersion"), first.text_at("kind"), first.text_at("name")));
+      return std::nullopt;
+    }
+    if (error == ReadError::forbidden) {
+      const std::string note = "you may not list " + words[1] + ", so the plan does not consider them";
+      if (notes_.insert(note).second) print_note(note);
+      return std::nullopt;
+    }
+    if (attempt == kAttempts) {
+      print_messages(pvg::masked_message(errors));
+      return failure;
+    }
+    sleep_for(attempt * std::chrono::milliseconds(500));
+  }
+}
+
+Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, Inputs& live) {
   for (auto begin = reads.begin(); begin != reads.end();) {
     const auto end = std::find_if(begin, reads.end(), [&](const pvg::Value& read) { return call_key(read) != call_key(*begin); });
     const bool is_pods = begin->text_at("kind") == "Pod";
-    const bool is_optional = is_pods ? options.replace.empty() : begin->find("labelSelector") != nullptr;
+    const bool is_optional = is_pods ? options.replace.empty() : begin->find("labelSelector") != nullptr || is_cluster_scoped_read(*begin);
     std::string& text = live.texts.emplace_back();
-    if (Failure failure = get(std::string(begin->text_at("namespace")), get_arguments({begin, end}), is_optional, text)) {
-      if (!is_optional) return failure;
-      text.clear();
-    }
+    Failure failure = is_optional ? get_optional({begin, end}, text)
+                                  : get_(std::string(begin->text_at("namespace")), get_arguments({begin, end}), text, nullptr);
+    if (failure) return failure;
     // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
     if (text.empty() && (is_optional || is_pods || begin->find("name") != nullptr)) text = kEmptyList;
     // The library merges all answers, so the first one can contain the objects of the whole call.
-    for (std::string_view answer = text; begin != end; ++begin, answer = kEmptyList)
-      live.list.push_back({std::string(begin->text_at("id")), answer});
+    for (std::string_view objects = text; begin != end; ++begin, objects = kEmptyList)
+      live.list.push_back({std::string(begin->text_at("id")), objects});
   }
   return std::nullopt;
 }
 
-Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, const KubectlGet& get, Inputs& live) {
+Failure LiveReader::read_independent_pods(const Inputs& resources, pravegagen::Options options, Inputs& live) {
   options.format = pravegagen::Format::json;
   const pvg::Value step = parsed_step(pravegagen::next(live.list, resources.list, options));
   std::vector<pvg::Value> reads;
@@ -123,12 +176,12 @@ Failure read_independent_pods(const Inputs& resources, pravegagen::Options optio
     if (read.text_at("labelSelector") == pvg::kIndependentPodSelector) reads.push_back(read);
   }
   if (reads.empty()) return std::nullopt;
-  if (Failure failure = answer_reads(reads, options, get, live)) return failure;
+  if (Failure failure = answer(reads, options, live)) return failure;
   if (at(parsed_step(pravegagen::next(live.list, resources.list, options)), "plan") != at(step, "plan")) return std::nullopt;
   // The pods do not affect the plan, and there can be more of them than the other actions can parse.
   for (std::size_t i = 1; i <= reads.size(); ++i) {
-    pravegagen::Input& answer = live.list[live.list.size() - i];
-    answer = {answer.name, kEmptyList};
+    pravegagen::Input& pods = live.list[live.list.size() - i];
+    pods = {pods.name, kEmptyList};
     live.texts.pop_back();
   }
   return std::nullopt;

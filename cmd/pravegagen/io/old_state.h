@@ -2,8 +2,11 @@
 #pragma once
 
 #include <functional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cli/command.h"
@@ -18,16 +21,26 @@ namespace cli {
 // Returns the reads that a result of pravegagen::next() requests.
 [[nodiscard]] std::vector<pvg::Value> requested_reads(const pravegagen::Result& step);
 
-// Runs kubectl with the words in a namespace, or in the default namespace if that is empty. If `is_quiet`, its errors are not shown.
+// Runs kubectl with the words in a namespace, or in the default namespace if that is empty. Without `errors`, its errors are shown.
 using KubectlGet =
-    std::function<Failure(const std::string& namespace_, std::vector<std::string> words, bool is_quiet, std::string& output)>;
+    std::function<Failure(const std::string& namespace_, std::vector<std::string> words, std::string& output, std::string* errors)>;
 
-// Performs the reads with kubectl, and adds an answer for each of them.
-[[nodiscard]] Failure answer_reads(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, const KubectlGet& get,
-                                   Inputs& live);
+// Performs the reads of the library with kubectl.
+class LiveReader {
+ public:
+  explicit LiveReader(KubectlGet get) : get_(std::move(get)) {}
 
-// Call this after answer_reads(). If the plan would delete an object that a pod of another application references, it adds those pods.
-[[nodiscard]] Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, const KubectlGet& get, Inputs& live);
+  // Adds an answer for each read.
+  [[nodiscard]] Failure answer(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, Inputs& live);
+  // Call this after answer(). If the plan would delete an object that a pod of another application references, it adds those pods.
+  [[nodiscard]] Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, Inputs& live);
+
+ private:
+  [[nodiscard]] Failure get_optional(std::span<const pvg::Value> reads, std::string& output);
+
+  KubectlGet get_;
+  std::set<std::string> notes_;  // `apply` reads several times, but prints each note once.
+};
 
 // Whether --old, --live or --from-cluster is given. Throws UsageError for several of them.
 [[nodiscard]] bool has_old_state(const Arguments& arguments);

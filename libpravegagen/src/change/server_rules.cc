@@ -6,9 +6,12 @@
 #include "catalog/bookie_directories.h"
 #include "catalog/immutable_options.h"
 #include "change/comparison.h"
+#include "change/volumes.h"
 #include "compare/workload_change.h"
+#include "graph/images.h"
 #include "model/zookeeper_ports.h"
 #include "program/kinds.h"
+#include "resources/object_names.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "rules/operator_status.h"
@@ -75,8 +78,12 @@ class ServerRules {
         status.last_good_version.empty()
             ? std::any_of(workloads.begin(), workloads.end(), [&](const auto* one) { return comparison_.input.is_rolling_out(*one); })
             : status.is_between_versions() && new_.version == status.last_good_version;
-    if (!is_recorded_ && (is_unfinished || comparison_.never_ran(workload_))) return;
+    if (!is_recorded_ && comparison_.never_ran(workload_)) return;
     std::string running(is_version_below(old_.version, status.current_version) ? status.current_version : old_.version);
+    if (!is_recorded_ && is_unfinished) {
+      running = status.last_good_version.empty() && stated_zookeeper_version(workload_).empty() ? version_before_rollout(workloads) : "";
+      if (running.empty() || !stated_zookeeper_version(old_workload_).empty()) return;
+    }
     std::string desired = new_.version;
     // If either side states its ZooKeeper version, the two tags cannot be compared with each other. An unchanged statement can be outdated,
     // so tags that show a version still count then.
@@ -94,6 +101,35 @@ class ServerRules {
             concat({"downgrading the cluster from version ", *before, " to ", *after,
                     " is not supported, because the older version might not read data that the newer one wrote"}),
             "keep version " + running + ", or upgrade to a later version", field});
+  }
+
+  // Returns the version to which an unfinished rollout can return, or an empty string if neither an old pod nor a record shows it.
+  [[nodiscard]] std::string version_before_rollout(const std::vector<const ComparedObject*>& workloads) const {
+    const std::vector<ComparedObject>& live = comparison_.input.before.context;
+    std::string lowest = old_.version;
+    for (const ComparedObject* workload : workloads) {
+      const ComparedObject* current = comparison_.old_context.find(*workload);
+      if (current == nullptr) return {};
+      std::vector<std::string> versions = {comparison_.old_server(*workload).config.version};
+      bool is_known = !comparison_.input.is_rolling_out(*workload);
+      if (const Value record = find_record(*workload, live); !record.is_null()) {
+        versions.emplace_back(record.text_at("version"));
+        is_known = true;
+      }
+      for (const ComparedObject* pod : workload_pods(*workload, live)) {
+        for (const Value& container : items(at(pod->tree, {"spec", "containers"}))) {
+          if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) continue;
+          versions.push_back(parse_image(std::string(container.text_at("image"))).tag);
+          is_known = is_known || versions.back() != versions.front() ||
+                     at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) != at(current->tree, {"status", "updateRevision"});
+        }
+      }
+      for (const std::string& version : versions) {
+        if (!is_known || !normalize_version(version)) return {};
+        if (is_version_below(version, lowest)) lowest = version;
+      }
+    }
+    return lowest;
   }
 
   void check_sources() {

@@ -191,6 +191,23 @@ std::string ledgers_annotation(const effective::ServerConfig& server) {
   return concat({kOwnRecord, "-ledgers-", fnv1a(server.ensemble.chroot + server.ledger_path.value)});
 }
 
+Value find_record(const ComparedObject& workload, const std::vector<ComparedObject>& live) {
+  std::map<std::string, Value> records;
+  for (const ComparedObject& claim : live) {
+    if (claim.kind != "PersistentVolumeClaim" || claim.namespace_ != workload.namespace_) continue;
+    const std::int64_t ordinal = ordinal_of(claim.name);
+    for (const Member& annotation : members(at(claim.tree, {"metadata", "annotations"}))) {
+      if (!annotation.key.starts_with(kOwnRecord) || !annotation.value.is_string()) continue;
+      Value record = parse_record(annotation.value.string());
+      if (record.text_at("workload") != workload.name) continue;
+      records.emplace(
+          concat({std::to_string(ordinal < 0 ? 9999 : 1000 + ordinal), claim.name.starts_with("journal-") ? "a" : "b", claim.name}),
+          std::move(record));
+    }
+  }
+  return records.empty() ? Value() : records.begin()->second;
+}
+
 bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload) {
   const Value::Map& labels = members(at(workload.tree, {"spec", "selector", "matchLabels"}));
   const auto has_label = [&](const Member& label) { return at(object.tree, {"metadata", "labels", label.key}) == label.value; };

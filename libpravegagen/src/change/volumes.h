@@ -53,6 +53,8 @@ class Volumes {
 
 // Returns the annotation that shows, on ZooKeeper's PVCs, that the ensemble has metadata of the ledgers of this server.
 [[nodiscard]] std::string ledgers_annotation(const effective::ServerConfig& server);
+// Returns the record of a live workload from the PVC with the lowest ordinal, or null.
+[[nodiscard]] Value find_record(const ComparedObject& workload, const std::vector<ComparedObject>& live);
 [[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
 // Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
 [[nodiscard]] bool is_blank_claim(const ComparedObject& claim);

@@ -20,6 +20,7 @@ class FindingReports {
   // Returns whether --accept names the finding. Only errors that a user can take responsibility for can be accepted.
   bool accepts(const change::Finding& finding);
   bool accepts(const std::string& key);
+  [[nodiscard]] bool has_matched(const std::string& key) const { return !unused_.contains(key); }
   // Warns about each --accept value that has not matched.
   void report_unused(Diagnostics& diagnostics) const;
 

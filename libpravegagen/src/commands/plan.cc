@@ -270,10 +270,13 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
     plan.records = record_volumes(input.after, input.state);
   }
   reports.report_unused(diagnostics);
+  for (const std::string& key : options.accepted) {
+    if (key != kAcceptMissingPods && reports.has_matched(key)) plan.accepted.push_back(key);
+  }
   for (const BookiePool& pool : state.pools) record_rename(pool, input.before, stages);
   protect_foreign_objects(state.foreign, input.before, input.state, stages);
   if (!stages.blockers.empty()) stages.stages.clear();
-  add_job_metadata(now.platform.job_metadata, stages);
+  adapt_jobs(now.platform, stages);
   if (state.owner.tool == Tool::kubectl) state.owner.tool = now.platform.tool;
   // Without the live objects, the manifests lack the tool's tracking, which an apply by its field manager would remove.
   if (old == OldState::live) write_as(state.owner, stages);
@@ -291,6 +294,7 @@ Value plan_value(const Plan& plan) {
   Value::List records;
   for (const Action& action : plan.records) records.push_back(action_value(action));
   if (!records.empty()) tree.set("records", std::move(records));
+  if (!plan.accepted.empty()) tree.set("accepted", plan.accepted);
   return tree;
 }
 
@@ -335,10 +339,12 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
   std::vector<ComparedObject> live = read_objects(sources, input_count, sources.size(), result.diagnostics);
   Stages stages;
   if (!result.diagnostics.has_errors()) {
-    const std::vector<ComparedObject> objects = compared_objects(run.graph);
+    std::vector<ComparedObject> objects = compared_objects(run.graph);
+    const std::vector<std::string> notes = omit_unreadable(live, objects, result.diagnostics);
     settle_namespaces(objects, live, result.diagnostics);
     stages = teardown({objects, cluster_metadata(run, objects), delete_data, input_count < sources.size() ? &live : nullptr,
                        options.accepted, run.platform});
+    stages.notes.insert(stages.notes.end(), notes.begin(), notes.end());
   }
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
   conclude(options, result.diagnostics);

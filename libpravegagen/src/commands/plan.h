@@ -14,6 +14,7 @@ struct Plan {
   std::vector<change::Finding> findings = {};
   Stages stages = {};
   std::vector<Action> records = {};  // The result of record_volumes() for a live plan.
+  Value::List accepted = {};         // The values of --accept that have matched a finding.
 };
 
 // Fills in the findings and the stages. It moves the objects out of `state`. The plan is usable unless this adds an error to `diagnostics`.

@@ -8,6 +8,7 @@
 #include "operations/live_fields.h"
 #include "plan/bookie_heirs.h"
 #include "plan/live_claims.h"
+#include "plan/live_query.h"
 #include "plan/live_state.h"
 #include "plan/owners.h"
 #include "plan/restart.h"
@@ -122,6 +123,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
                          Diagnostics& diagnostics) {
   PreviousState state;
   state.after = std::move(rendered);
+  state.notes = omit_unreadable(objects, state.after, diagnostics);
   state.owner = keep_tracking(objects, state.after);
   LiveSide live = live_side(std::move(objects), options.accepted, state.after, diagnostics);
   state.before = std::move(live.objects);

@@ -47,8 +47,8 @@ void Execution::start(const Stages& plan) {
   cursor_ = {};
   std::int64_t number = 0;
   for (const Stage& one : plan.stages) {
-    const Value stage =
-        Value::map({{"number", ++number}, {"title", one.title}, {"component", one.component}, {"risk", risk_text(one.risk)}});
+    Value stage = Value::map({{"number", ++number}, {"title", one.title}, {"component", one.component}, {"risk", risk_text(one.risk)}});
+    if (one.is_replacement) stage.set("replacement", true);
     for (const auto* actions : {&one.actions, &one.gates}) {
       for (const Action& action : *actions) tasks_.push_back({stage, action});
     }
@@ -66,6 +66,8 @@ bool Execution::start(const Value& plan) {
   }
   return true;
 }
+
+bool Execution::has_replacement() const { return std::ranges::any_of(tasks_, is_replacement, &Task::stage); }
 
 Outcome Execution::advance(Cluster& cluster, const Policy& policy, std::int64_t now) {
   Action& action = tasks_.front().action;

@@ -17,6 +17,8 @@ struct Task {
   Action action;
 };
 
+[[nodiscard]] inline bool is_replacement(const Value& stage) { return at(stage, "replacement") == Value(true); }
+
 // A caller advances a copy, and keeps that copy only if the returned writes succeed.
 class Execution {
  public:
@@ -31,6 +33,9 @@ class Execution {
 
   // The tasks that are not complete. The first one is the current task.
   [[nodiscard]] const std::vector<Task>& tasks() const { return tasks_; }
+
+  // Whether a stage of the option `replace` is not complete.
+  [[nodiscard]] bool has_replacement() const;
 
   // Evaluates the current task, and removes it if it is complete once the returned writes have succeeded. `now` is in seconds.
   [[nodiscard]] Outcome advance(Cluster& cluster, const Policy& policy, std::int64_t now);

@@ -31,9 +31,10 @@ namespace pvg {
   return metadata_text(pod, "creationTimestamp") > created ||
          (is_pod_ready(pod) && condition_of(pod, "Ready").text_at("lastTransitionTime") > created);
 }
+[[nodiscard]] inline bool updates_on_delete(const Value& set) { return at(set, {"spec", "updateStrategy"}).text_at("type") == "OnDelete"; }
 // After a change of the pod template, the controller of such a StatefulSet stops the highest pod even if a lower one is down.
 [[nodiscard]] inline bool rolls_in_parallel(const Value& set) {
-  return at(set, "spec").text_at("podManagementPolicy") == "Parallel" && at(set, {"spec", "updateStrategy"}).text_at("type") != "OnDelete";
+  return at(set, "spec").text_at("podManagementPolicy") == "Parallel" && !updates_on_delete(set);
 }
 
 }  // namespace pvg

@@ -23,9 +23,8 @@ std::string ObjectRef::api_path(std::string_view in_namespace) const {
   std::string plural = lower_case(kind);
   if (plural.ends_with("cy")) plural.replace(plural.size() - 1, 1, "ie");
   plural += plural.ends_with('s') ? "es" : "s";
-  const bool is_cluster_scoped = kind == "PersistentVolume" || kind.starts_with("Cluster");
-  return concat({api_version == "v1" ? "/api/" : "/apis/", api_version, is_cluster_scoped ? "" : concat({"/namespaces/", in_namespace}),
-                 "/", plural, "/", name});
+  return concat({api_version == "v1" ? "/api/" : "/apis/", api_version,
+                 is_cluster_scoped(kind) ? "" : concat({"/namespaces/", in_namespace}), "/", plural, "/", name});
 }
 
 ObjectRef reference_of(const Value& object) {

@@ -33,6 +33,7 @@ struct Stage {
   std::vector<Action> actions;
   std::vector<Action> gates;     // They follow the actions and wait for their effect.
   std::vector<Action> rollback;  // It is empty if the stage cannot be rolled back.
+  bool is_replacement = false;   // The stage belongs to the option `replace`.
 };
 
 // The state of an object that a script verifies before its first stage, because a script can run long after it was generated.

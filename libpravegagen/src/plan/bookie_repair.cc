@@ -13,11 +13,9 @@ namespace pvg {
 
 namespace {
 
-bool updates_on_delete(const ComparedObject& set) { return at(set.tree, {"spec", "updateStrategy"}).text_at("type") == "OnDelete"; }
-
 // The new pod template must work in the existing StatefulSet, with its existing PVCs.
 bool is_repairable(const Change& change) {
-  if (change.before == nullptr || updates_on_delete(*change.after) || !replicas_of(*change.after)) return false;
+  if (change.before == nullptr || updates_on_delete(change.after->tree) || !replicas_of(*change.after)) return false;
   const bool is_parallel = change.before->kind == "StatefulSet" && !is_ordered(*change.before);
   if (change.after->node->component != Component::bookie && !is_parallel) return false;
   const ObjectDifference& difference = *change.difference;
@@ -53,7 +51,7 @@ bool needs_repair(const Change& change, const LiveState& live) {
 
 }  // namespace
 
-bool is_held_for_repair(const Change& workload) { return is_repairable(workload) && updates_on_delete(*workload.before); }
+bool is_held_for_repair(const Change& workload) { return is_repairable(workload) && updates_on_delete(workload.before->tree); }
 
 bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& stage) {
   bool repairs = false;

@@ -34,6 +34,7 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
       std::ranges::any_of(claim_templates(workload), [&](const std::string& one) { return !state.live.has_claim(workload, one, 0); });
   if (adds_claims || !runs_template(ServerPod{workload, 0}.live_pod(state.live), at(workload.tree, {"spec", "template"}))) {
     stage.risk = std::max(stage.risk, Risk::rolling);
+    protect_deleted_claims(workload, state);
   }
   if (pods > wanted) stage.risk = std::max(stage.risk, Risk::disruptive);
   ComparedObject set = workload;

@@ -2,10 +2,14 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "change/volumes.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "text/trim.h"
 
@@ -49,14 +53,48 @@ std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutSta
   return out;
 }
 
-void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, const RolloutState& state,
+void protect_deleted_claims(const ComparedObject& set, RolloutState& state) {
+  std::set<std::string> deleted;
+  for (const ComparedObject* pod : change::workload_pods(set, state.live.objects())) {
+    if (std::ranges::count(state.replaced_pods, pod->name) > 0 || is_being_deleted(pod->tree) ||
+        at(pod->tree, {"spec", "nodeName"}).is_null())
+      continue;
+    std::vector<std::string> names = ServerPod{set, ordinal_of(pod->name)}.claims();
+    for (const Value& volume : items(at(set.tree, {"spec", "template", "spec", "volumes"})))
+      names.emplace_back(at(volume, "persistentVolumeClaim").text_at("claimName"));
+    for (const std::string& name : names) {
+      const ComparedObject* claim = state.live.find(named_claim(set.namespace_, name));
+      if (claim != nullptr && is_being_deleted(claim->tree) && !change::is_blank_claim(*claim)) deleted.insert(name);
+    }
+  }
+  const auto is_reported = [&](const Blocker& one) { return one.code == Code::terminating_claims && one.object == title_of(set); };
+  if (deleted.empty() || std::ranges::any_of(state.out.blockers, is_reported)) return;
+  const bool is_replaceable = set.node->component == Component::zookeeper || set.node->component == Component::bookie;
+  state.out.blockers.push_back(
+      {Risk::data_loss,
+       Code::terminating_claims,
+       title_of(set),
+       {},
+       "this plan stops its pods, and Kubernetes then completes the deletion of their PVCs: " +
+           join({deleted.begin(), deleted.end()}, ", "),
+       is_replaceable
+           ? "first replace one pod at a time with --replace=POD, which restores its data from the other servers"
+           : "set persistentVolumeReclaimPolicy: Retain on the PersistentVolume, stop the segment stores, and bind a new PVC to it"});
+}
+
+void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, RolloutState& state,
                   Stage& stage) {
+  protect_deleted_claims(set, state);
   std::vector<Action> first;
   const auto await = [&](const ReadyPods& pods) {
     first.push_back(steps::none_missing(set.namespace_, pods));
     require_ready(set, pods, stage);
   };
-  if (replicas != 0) await({set.name, replicas.value_or(0)});
+  // With OnDelete, the revisions in the status do not show the executor whether the previous rollout has finished.
+  const ComparedObject* live = state.live.find(set);
+  const bool has_finished =
+      live != nullptr && updates_on_delete(live->tree) && !state.live.is_rolling_out(set) && !state.live.is_stalled(set);
+  if (replicas != 0) await({set.name, replicas.value_or(0), has_finished});
   for (const ReadyPods& pods : awaited_peers(set, state)) {
     const ComparedObject peer = named_object({set.api_version, set.kind, set.namespace_, pods.set});
     const std::string problem = state.changed.contains(state.after.find(peer)) ? std::string() : state.live.unsettled(peer);

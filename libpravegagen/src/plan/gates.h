@@ -23,8 +23,11 @@ void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stag
 
 // Adds the checks for replacing the pods of a rendered StatefulSet. The Job that checks the ledgers uses the pod template of `client`.
 // The stage must be complete, because its writes repeat the checks of the pods as preconditions.
-void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, const RolloutState& state,
+void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, RolloutState& state,
                   Stage& stage);
+
+// Blocks a plan that stops pods of this StatefulSet while one of them keeps a deleted PVC alive. --replace handles the PVCs of its own pod.
+void protect_deleted_claims(const ComparedObject& set, RolloutState& state);
 
 // Marks the stage as disruptive if it restarts the only pod of a component.
 void note_only_pod(const ComparedObject& workload, std::int64_t replicas, const RolloutState& state, Stage& stage);

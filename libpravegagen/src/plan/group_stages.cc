@@ -279,6 +279,7 @@ class GroupPlanner {
     if (what.recreate && after.kind == "StatefulSet") add_gate_of_new_set(after, what, replicas, stage);
     add_gate(after, what.updates_itself, replicas, stage);
     if (what.shrinks() && !is_stepwise) wait_for_fewer(after, what, stage);
+    if (!what.new_claims.empty() || finishes_claims) protect_deleted_claims(after, state_);
     if (what.pods) {
       see_others(group, change, what.shrinks() ? replicas : what.replicas_before, stage);
     } else if (what.shrinks() && group.component == Component::zookeeper) {

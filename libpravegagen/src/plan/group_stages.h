@@ -59,6 +59,7 @@ struct RolloutState {
   std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
   std::optional<Upgrade> last_upgrade = {};
   std::set<const ComparedObject*> postponed_resizes = {};  // See ensemble_size.h.
+  std::vector<std::string> replaced_pods = {};             // The pods that --replace names.
 };
 
 // Whether the field, or a field below it, differs.

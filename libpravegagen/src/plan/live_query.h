@@ -67,6 +67,13 @@ struct LiveQuery {
 // Returns queries that cover every rendered object, sorted by namespace. The objects' trees are not used.
 [[nodiscard]] std::vector<LiveQuery> live_queries(const std::vector<ComparedObject>& rendered);
 
+// Returns the live object that stands for a cluster-scoped object which the user may not read.
+[[nodiscard]] Value unreadable_object(std::string_view api_version, std::string_view kind, std::string_view name);
+// Removes such objects from both lists, so that the administrator of a namespace can change a cluster that someone else has installed.
+// Returns a note for each of them. A first installation needs them, so it gets an error.
+[[nodiscard]] std::vector<std::string> omit_unreadable(std::vector<ComparedObject>& live, std::vector<ComparedObject>& rendered,
+                                                       Diagnostics& diagnostics);
+
 // Handles a live state without any object of the input's clusters. That is a first installation, which gets a note. It is an error if the
 // state was read from other namespaces than those of the input, because the clusters might then exist.
 void check_first_installation(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& state, Stages& stages,

@@ -45,6 +45,12 @@ bool runs_the_same(const Value& one, const Value& other) {
   return command != nullptr && other_command != nullptr && *command == *other_command;
 }
 
+// Whether the last pods of an upgrade can still be starting.
+bool has_unproven_version(const ComparedObject& set, const std::vector<ComparedObject>& live, const Pods& pods) {
+  const Value record = change::find_record(set, live);
+  return record.is_null() ? pods.ready == 0 : record.find("upgradingTo") != nullptr;
+}
+
 std::string counted(std::int64_t some, std::int64_t all, std::string_view what) {
   return std::to_string(some) + " of " + std::to_string(all) + (all == 1 ? " pod " : " pods ") + (some == 1 || all == 1 ? "is " : "are ") +
          std::string(what);
@@ -96,7 +102,9 @@ bool LiveState::is_between_revisions(const ComparedObject& workload) const {
   const Value* update = member_at(live->tree, "status.updateRevision");
   const Pods pods = pods_of(*live);
   if (current == nullptr || update == nullptr) return live->tree.find("status") != nullptr && pods.fresh < pods.wanted;
-  if (!(*current == *update)) return true;
+  // With OnDelete, Kubernetes never advances currentRevision (kubernetes/kubernetes#73492), so the pods and the record decide.
+  if (*current != *update && (!updates_on_delete(live->tree) || (pods.ready < pods.wanted && has_unproven_version(*live, *all_, pods))))
+    return true;
   // The two revisions are also equal in a recreated StatefulSet and after a reverted change, although pods can still have a third one.
   for (std::int64_t i = 0; pods.fresh < pods.wanted && i < std::min(pods.wanted, static_cast<std::int64_t>(all_->size())); ++i) {
     const ComparedObject* pod = find(named_object(reference_of(*live).pod(i)));

@@ -75,6 +75,7 @@ class Replacement {
     const ComparedObject check = replacement_check_job(pod_, is_ready, accepts_loss_);
     Stage stage;
     stage.component = component_text(is_bookie_ ? Component::bookie : Component::zookeeper);
+    stage.is_replacement = true;
     const std::string subject = (is_bookie_ ? "bookie " : "ZooKeeper member ") + name_;
     if (has_new_claims(check)) {
       stage.title = "Finish starting " + subject + " with its new PVCs";
@@ -107,6 +108,7 @@ class Replacement {
     stage.title = "Recover the ledgers of the previous bookie IDs of " + name_;
     stage.component = component_text(Component::bookie);
     stage.risk = Risk::disruptive;
+    stage.is_replacement = true;
     stage.notes.emplace_back(kClosesLedgersNote);
     if (pod_.is_ready(live_) && !has_lost_claim()) admit_jobs(stage);
     const ComparedObject job = recover_job(pod_, accepts_loss_);

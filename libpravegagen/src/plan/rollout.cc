@@ -72,6 +72,7 @@ class RolloutPlanner {
     for (const auto* objects : {&input.after, &input.done_jobs}) {
       for (const ComparedObject& object : *objects) state_.made_of[object.node->origin].push_back(&object);
     }
+    for (const std::string& value : input.replace) state_.replaced_pods.push_back(value.substr(value.find('/') + 1));
     for (const ClusterName& cluster : input.clusters) wanted_.emplace(cluster.kind, cluster.name);
   }
 
@@ -308,6 +309,7 @@ class RolloutPlanner {
     stage.component = component_text(component);
     stage.title = "Finish the previous rollout of " + group_title(component, *workload.node->origin) + ": " + state;
     const std::int64_t replicas = replicas_of(workload).value_or(1);
+    if (workload.kind == "StatefulSet" && state_.live.is_between_revisions(workload)) protect_deleted_claims(workload, state_);
     if (is_ordered(workload)) stage.actions.push_back(steps::delete_broken(workload, replicas));
     if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
     const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");

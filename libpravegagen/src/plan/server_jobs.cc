@@ -10,6 +10,7 @@
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "model/zookeeper_ports.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/server_settings.h"
 #include "program/metadata.h"
@@ -142,7 +143,7 @@ const ComparedObject* ServerPod::live_job(const LiveState& live, std::string_vie
 }
 
 bool ServerPod::is_ready(const LiveState& live) const {
-  if (const ComparedObject* pod = live_pod(live)) return is_condition_true(pod->tree, "Ready");
+  if (const ComparedObject* pod = live_pod(live)) return is_pod_ready(pod->tree);
   const ComparedObject* counted = live.find(set);
   return counted != nullptr && at(counted->tree, {"status", "readyReplicas"}) == Value(replicas_of(*counted).value_or(1));
 }
@@ -212,8 +213,11 @@ ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool ac
                   {"__REPLICAS__", std::to_string(replicas_of(pod.set).value_or(1))}});
 }
 
-void add_job_metadata(const Value& metadata, Stages& stages) {
-  if (metadata.is_null()) return;
+void adapt_jobs(const Platform& platform, Stages& stages) {
+  constexpr int kFirstWithFailurePolicy = 26;
+  // An eviction must not use up one of the few attempts of a Job that copies ledgers for hours.
+  const Value ignores_evictions = Value::map(
+      {{"action", "Ignore"}, {"onPodConditions", Value::list({Value::map({{"status", "True"}, {"type", "DisruptionTarget"}})})}});
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
       for (Action& action : *actions) {
@@ -222,7 +226,10 @@ void add_job_metadata(const Value& metadata, Stages& stages) {
           // The size Job is a rendered object, so it has the metadata already, and an overlay may have changed it since.
           const bool is_rendered = at(manifest, {"metadata", "labels"}).find("app.kubernetes.io/name") != nullptr;
           Value* pod = manifest.text_at("kind") == "Job" && !is_rendered ? member_at(manifest, "spec.template") : nullptr;
-          if (pod != nullptr) add_job_metadata(metadata, JobRole::server_copy, *pod);
+          if (pod == nullptr) continue;
+          if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, JobRole::server_copy, *pod);
+          if (platform.kubernetes.minor >= kFirstWithFailurePolicy)
+            manifest.find("spec")->set("podFailurePolicy", Value::map({{"rules", Value::list({ignores_evictions})}}));
         }
       }
     }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "model/platform.h"
 #include "operations/stages.h"
 #include "plan/live_state.h"
 
@@ -60,8 +61,8 @@ struct ServerPod {
 // Fails unless the other bookies or members have all data of this pod. It also fails if the server is running, unless may_run is set.
 [[nodiscard]] ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool accepts_loss);
 
-// Adds Platform::job_metadata to the pods of all Jobs that the stages run.
-void add_job_metadata(const Value& metadata, Stages& stages);
+// Adds the settings that depend on the platform to all Jobs that the stages run.
+void adapt_jobs(const Platform& platform, Stages& stages);
 
 // Runs a Job that can copy ledgers. With `reruns`, a resumed plan never reuses the result of a previous run.
 void run_server_job(const ComparedObject& job, std::string_view purpose, bool reruns, std::vector<Action>& actions);

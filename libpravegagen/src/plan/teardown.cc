@@ -125,7 +125,7 @@ class TeardownPlanner {
   }
 
   void remove_metadata() {
-    for (const ClusterMetadata& metadata : input_.metadata) {
+    for (const ClusterMetadata& metadata : used_metadata(input_, out_)) {
       const ComparedObject job = metadata_job(metadata, input_.platform);
       Stage stage;
       stage.title = "Delete the metadata of \"" + metadata.cluster + "\" from ZooKeeper";

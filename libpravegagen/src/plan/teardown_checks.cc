@@ -5,11 +5,13 @@
 
 #include "change/comparison.h"
 #include "change/stored_config.h"
+#include "change/volumes.h"
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/conflicts.h"
 #include "plan/references.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -146,6 +148,48 @@ std::string still_used_key(const ComparedObject& servers) { return code_text(Cod
 
 std::string unproven_note(const ComparedObject& object) {
   return title_of(object) + " is kept, because it lacks the labels of this cluster.";
+}
+
+std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& out) {
+  std::vector<ClusterMetadata> all = input.metadata;
+  if (input.live == nullptr) return all;
+  const ObjectIndex rendered(input.objects);
+  const ObjectIndex live(*input.live);
+  const change::Volumes volumes(input.objects, *input.live, {&rendered, &live});
+  const change::Ensembles ensembles({&input.objects, input.live});
+  std::erase_if(all, [&](const ClusterMetadata& metadata) {
+    const auto stores = std::ranges::find_if(volumes.all(), [&](const change::StoredData& one) {
+      return one.config.component == Component::segment_store && cluster_of(one.workload).name == metadata.cluster &&
+             (one.workload.namespace_ == metadata.namespace_ || metadata.namespace_.empty());
+    });
+    if (stores == volumes.all().end()) return true;
+    std::vector<effective::ServerConfig> used;
+    ComparedObject recorded = stores->workload;
+    if (!stores->record.is_null()) change::restore_record(stores->record, recorded, used.emplace_back(stores->config));
+    const ComparedObject* config =
+        live.find({"v1", "ConfigMap", recorded.namespace_, names::segment_store_config(metadata.cluster), nullptr, {}});
+    if (config != nullptr && has_our_marks(config->tree)) used.push_back(change::public_config(stores->workload, {&live, &rendered}));
+    const auto matches = [&](const effective::ServerConfig& one) {
+      return one.ledger_path.value == stores->config.ledger_path.value && ensembles.match(one, stores->config) != change::Match::different;
+    };
+    if (std::ranges::any_of(used, matches)) return false;
+    if (!used.empty()) {
+      out.blockers.push_back({Risk::forbidden,
+                              Code::moved_storage,
+                              "PravegaCluster/" + metadata.cluster,
+                              {},
+                              concat({"the cluster has run with another ZooKeeper address or ledger path (", used.front().ledger_path.value,
+                                      "), so the metadata that the input names can belong to another cluster"}),
+                              "restore the settings with which the cluster has run"});
+      return false;
+    }
+    // Bookies create the metadata before the segment stores exist, and a plain apply writes no record.
+    if (!std::ranges::all_of(stores->claims, [](const ComparedObject* claim) { return change::is_blank_claim(*claim); })) return false;
+    out.notes.push_back("No live object shows that \"" + metadata.cluster + "\" has ever run, so /pravega/" + metadata.cluster +
+                        " is not deleted from ZooKeeper. To delete it anyway, run the script from `teardown --delete-data -o script`.");
+    return true;
+  });
+  return all;
 }
 
 Stages check_teardown(TeardownInput& input, const Ownership& ownership) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "compare/ownership.h"
 #include "plan/teardown.h"
@@ -10,6 +11,9 @@ namespace pvg {
 
 // Removes the objects that must remain from the input. Returns a plan with only blockers and notes.
 [[nodiscard]] Stages check_teardown(TeardownInput& input, const Ownership& ownership);
+
+// Returns the metadata that may be deleted. It adds a note for a cluster that has never run, and a blocker if it has used other metadata.
+[[nodiscard]] std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& out);
 
 // Returns the value of --accept that deletes a StatefulSet of ZooKeeper members or bookies despite its users.
 [[nodiscard]] std::string still_used_key(const ComparedObject& servers);

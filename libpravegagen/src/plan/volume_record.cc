@@ -31,6 +31,15 @@ void patch_record(const ComparedObject& claim, std::string_view key, const Value
   actions.push_back(steps::annotate("Update the record on " + title_of(claim), claim, key, value));
 }
 
+// The API server notes the time of each field manager's last write.
+std::string written_at(const ComparedObject& claim) {
+  for (const Value& entry : items(at(claim.tree, {"metadata", "managedFields"}))) {
+    const bool is_ours = entry.text_at("manager") == "pravegagen" && entry.text_at("operation") == "Update";
+    if (is_ours && !entry.text_at("time").empty()) return concat({", written at ", entry.text_at("time")});
+  }
+  return {};
+}
+
 class Recorder {
  public:
   Recorder(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live)
@@ -216,9 +225,17 @@ std::vector<Action> forget_volumes(const std::vector<ComparedObject>& rendered, 
 void add_records(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, Stages& stages) {
   if (stages.stages.empty()) return;
   const Recorder recorder(rendered, live);
+  const ObjectIndex index(live);
+  std::vector<std::string> versions;
   for (const StoredData& data : recorder.volumes().all()) {
-    if (data.workload.node != nullptr) recorder.record_planned(data, stages);
+    if (data.workload.node == nullptr) continue;
+    recorder.record_planned(data, stages);
+    if (data.record.is_null() || index.find(data.workload) != nullptr || !change::workload_pods(data.workload, live).empty()) continue;
+    versions.push_back(concat({title_of(data.workload), " had version ", data.record.text_at("version"), written_at(*data.source)}));
   }
+  if (versions.empty()) return;
+  stages.notes.push_back("The input was checked against the records on the PVCs: " + join(versions, "; ") +
+                         ". kubectl, Helm and GitOps tools do not update these records, so check that no later version has run.");
 }
 
 }  // namespace pvg

@@ -15,7 +15,8 @@ namespace pvg {
 // Returns the patches that tell ZooKeeper's PVCs that the metadata of the rendered PravegaClusters is deleted.
 [[nodiscard]] std::vector<Action> forget_volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live);
 
-// Adds patches to the stages that change a record. They write only to the PVC that takes precedence, which keeps a plan short.
+// Adds patches to the stages that change a record. They write only to the PVC that takes precedence, which keeps a plan short. A
+// note lists the records with which stopped workloads were compared.
 void add_records(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live, Stages& stages);
 
 }  // namespace pvg

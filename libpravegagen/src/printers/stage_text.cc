@@ -93,6 +93,7 @@ Value stages_value(const Stages& stages) {
                                {"actions", value_of(stage.actions, stages, cache)},
                                {"gates", value_of(stage.gates, stages, cache)},
                                {"rollback", value_of(stage.rollback, stages, cache)}}));
+    if (stage.is_replacement) list.back().set("replacement", true);
   }
   return Value::map({{"blockers", Value(std::move(blockers))}, {"stages", Value(std::move(list))}, {"notes", value_of(stages.notes)}});
 }

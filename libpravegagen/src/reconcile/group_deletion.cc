@@ -15,6 +15,7 @@ namespace {
 
 NextStep blocked_deletion(const Blocker& blocker) {
   const std::string fact = concat({blocker.object, ": ", blocker.message});
+  if (blocker.code == Code::moved_storage) return blocked_step("DeletionBlocked", concat({fact, ". Hint: ", blocker.hint}));
   if (blocker.code != Code::still_used) return blocked_step("Conflict", fact);
   return blocked_step(
       "DeletionBlocked",
@@ -37,7 +38,8 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
   if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
   pass.live = std::move(snapshot.objects);
   execution::Execution plan(at(pass.progress, "execution"));
-  const std::vector<std::string> accepted = annotation_values(pass.group, "accept");
+  std::vector<std::string> accepted;
+  acknowledgments_of(pass, accepted);
   const std::string target = concat({"delete ", join(titles, ","), join(accepted, ",")});
   if (pass.progress.text_at("target") != target || plan.tasks().empty()) {
     std::vector<ComparedObject> live = pass.live;

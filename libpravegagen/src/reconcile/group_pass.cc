@@ -64,6 +64,16 @@ void collect_inputs(GroupPass& pass) {
   pass.unscaled_digest = checksum(unscaled);
 }
 
+// An autoscaler can change the number of bookies during a long change.
+std::vector<Acknowledgments> acknowledgments_of(const GroupPass& pass, std::vector<std::string>& accepted) {
+  std::vector<Acknowledgments> out;
+  for (const GroupMember& member : pass.group) {
+    const bool is_settled = recorded(member.resource, "input") == Value(pass.input_digest);
+    out.emplace_back(member.resource, recorded(member.resource, "accepted"), pass.unscaled_digest, is_settled).add_valid(accepted);
+  }
+  return out;
+}
+
 std::string diagnostic_text(const GroupPass& pass, const Diagnostic& diagnostic) {
   Diagnostics single;
   single.add(diagnostic);

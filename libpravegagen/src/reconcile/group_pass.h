@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "reconcile/acknowledgments.h"
 #include "reconcile/continuation.h"
 #include "reconcile/group_step.h"
 #include "text/diagnostic.h"
@@ -36,6 +37,9 @@ struct GroupPass {
 
 // The inputs are the resources, the ConfigMaps that they name, and the RenderConfig.
 void collect_inputs(GroupPass& pass);
+
+// Returns the acknowledgments of each member, and adds their valid values to `accepted`. It requires collect_inputs().
+std::vector<Acknowledgments> acknowledgments_of(const GroupPass& pass, std::vector<std::string>& accepted);
 
 [[nodiscard]] std::string diagnostic_text(const GroupPass& pass, const Diagnostic& diagnostic);
 

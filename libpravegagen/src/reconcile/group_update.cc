@@ -53,6 +53,17 @@ std::optional<NextStep> await_pravega(const GroupPass& pass, const std::vector<C
       .state = State::wait, .reason = "WaitingForPravegaCluster", .message = diagnostic_text(pass, *warning), .components = {"bookie"}};
 }
 
+// The garbage collector usually deletes the objects of a previous resource soon, so the conflict stalls the group only after its timeout.
+NextStep conflict_step(const GroupPass& pass, const std::string& conflict) {
+  const std::int64_t now = observation_of(pass).now;
+  const std::int64_t since = pass.progress.find("conflictSince") == nullptr ? now : integer_at(pass.progress, {"conflictSince"});
+  return {.state = State::wait,
+          .reason = "Conflict",
+          .message = conflict + ". Wait until that object is deleted, or rename the resource",
+          .progress = Value::map({{"conflictSince", since}}),
+          .waited_seconds = now - since};
+}
+
 // The step has no progress, so the next step plans again and finds the marks.
 NextStep request_step(Value::List marks, NextStep planned) {
   std::vector<std::string>& components = planned.components;
@@ -194,14 +205,11 @@ NextStep update_group(GroupPass& pass) {
     if (step.writes.empty() && step.reason != "Conflict") add_volume_records(rendered, pass.live, step);
     return step;
   };
-  if (!conflict.empty()) {
-    return with_repairs(
-        {.state = State::wait, .reason = "Conflict", .message = conflict + ". Wait until that object is deleted, or rename the resource"});
-  }
+  if (!conflict.empty()) return with_repairs(conflict_step(pass, conflict));
   if (std::optional<NextStep> out = await_pravega(pass, rendered, runs)) return with_repairs(std::move(*out));
   if (std::string scaler = is_settled ? competing_autoscaler(rendered, pass.live) : ""; !scaler.empty())
     return with_repairs(blocked_step("Conflict", std::move(scaler)));
-  options.accepted = annotation_values(pass.group, "accept");
+  const std::vector<Acknowledgments> acknowledgments = acknowledgments_of(pass, options.accepted);
   Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
   Value::List restarts = restart_marks(options.restart, rendered, pass.live);
   NextInput input{pass.sources, options, run, rendered, observation_of(pass), pass.progress};
@@ -215,17 +223,31 @@ NextStep update_group(GroupPass& pass) {
   NextStep out = next_step(std::move(input), pass.diagnostics);
   if (pass.diagnostics.has_errors()) return with_repairs(invalid_step(pass));
   if (out.state == State::read || out.reason == "ReadFailed") return out;
-  if (!at(out.plan, "blockers").empty()) return with_repairs(std::move(out));
+  if (!at(out.plan, "blockers").empty()) {
+    for (const Acknowledgments& one : acknowledgments) {
+      for (const std::string& value : one.used()) out.message += ". " + used_acknowledgment_text(value);
+    }
+    return with_repairs(std::move(out));
+  }
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
     const GroupMember& member = pass.group[i];
     const bool is_new = !has_record(member);
-    const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_finished_plan);
+    const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_replaced_pods);
     pass.records.push_back(record_for(pass, member, rendered, out, is_settled, handled));
+    const Value accepted = acknowledgments[i].record(at(out.plan, "accepted"), out.state == State::done);
+    pass.records.back().set("accepted", accepted);
+    for (const Member& one : members(accepted)) {
+      if (out.state == State::done && at(recorded(member.resource, "accepted"), one.key) != one.value)
+        out.events.push_back(event_about(member.resource, "Normal", "AcknowledgmentUsed", used_acknowledgment_text(one.key)));
+    }
   }
   if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out));
   if (out.state != State::done) return with_repairs(std::move(out));
   out.progress = {};  // From here on, the status records what is complete.
-  out.writes = std::move(marks);
+  Snapshot permissions;
+  out.writes = unused_permission_writes(pass.group, rendered, pass.space.answers, permissions);
+  if (!permissions.is_complete()) return incomplete_step(std::move(permissions));
+  for (Value& mark : marks) out.writes.push_back(std::move(mark));
   add_volume_records(rendered, pass.live, out);
   return out;
 }

@@ -92,7 +92,9 @@ class Stepper {
     if (out->state == State::read) return std::move(*out);
     if (out->state == State::write) reconcile::note_writes(outcome_.writes, progress_);
     progress_.set("execution", out->state == State::done ? Value() : plan_.saved());
-    out->has_finished_plan = has_finished();
+    const bool is_past_replacement = !out->action.is_null() && !execution::is_replacement(out->action) && !plan_.has_replacement();
+    if (is_past_replacement && !input_.options.replace.empty()) progress_.set("replaced", true);
+    out->has_replaced_pods = has_replaced_pods();
     out->tolerated = at(progress_, "tolerated");
     out->progress = std::move(progress_);
     return std::move(*out);
@@ -100,8 +102,9 @@ class Stepper {
 
  private:
   [[nodiscard]] bool has_finished() const { return progress_.find("finished") != nullptr; }
+  [[nodiscard]] bool has_replaced_pods() const { return has_finished() || progress_.find("replaced") != nullptr; }
   [[nodiscard]] bool has_requests() const {
-    return !has_finished() && (!input_.options.restart.empty() || !input_.options.replace.empty());
+    return (!has_finished() && !input_.options.restart.empty()) || (!has_replaced_pods() && !input_.options.replace.empty());
   }
 
   // A workload has the annotation from the request for a restart until its end.
@@ -134,7 +137,8 @@ class Stepper {
   NextStep start_plan() {
     plan_.start(Stages());
     CompileOptions options = input_.options;
-    if (!has_requests()) options.restart = options.replace = {};
+    if (has_finished()) options.restart = {};
+    if (has_replaced_pods()) options.replace = {};
     if (input_.run.mode == Mode::operators) {
       const ObjectIndex live(input_.seen.live);
       for (ComparedObject& object : input_.rendered) {
@@ -189,6 +193,7 @@ class Stepper {
     plan_.start(plan);
     std::optional<NextStep> out = continue_plan();
     // Nothing has been written yet, so the next call can plan again. A new plan would run a failed Job again instead of reporting it.
+    if (out && plan_.has_replacement()) out->action.set("replacement", true);
     if (!out || (out->state != State::write && !awaits_job())) plan_.start(Stages());
     if (!out)
       return outcome_.verdict == execution::Verdict::finished

@@ -29,7 +29,7 @@ struct NextStep {
   std::int64_t waited_seconds = 0;           // For how long a wait has made no progress.
   Value shortfalls = {};    // For each resource that lacks an object or has a wrong replica count, the description of one such problem.
   bool is_stalled = false;  // The operator has reported the condition Stalled.
-  bool has_finished_plan = false;   // A plan for this input is complete, including any requested restart or replacement.
+  bool has_replaced_pods = false;   // The stages of the option `replace` are complete.
   Value tolerated = {};             // The digests of the tolerated differences (tolerance.h).
   Value approval = {};              // The record of the last approval (approval.h).
   bool has_repairs = false;         // Some of the writes are not part of the plan (repair.h).

@@ -11,19 +11,32 @@
 #include "operations/live_fields.h"
 #include "program/metadata.h"
 #include "reconcile/resource_status.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg::reconcile {
 
 namespace {
 
+bool has_upstream_marks(const Value& resource) {
+  return has_upstream_finalizer(resource) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource));
+}
+
 // Other projects have images with the same name. Only the upstream operators require WATCH_NAMESPACE.
-bool watches_namespace(const Value& container, std::string_view own_namespace, std::string_view namespace_) {
+bool watches_resource(const ComparedObject& deployment, const Value& container, const Value& resource) {
+  const std::string_view namespace_ = metadata_text(resource, "namespace");
   for (const Value& variable : items(at(container, "env"))) {
     if (variable.text_at("name") != "WATCH_NAMESPACE") continue;
-    if (at(variable, {"valueFrom", "fieldRef"}).text_at("fieldPath") == "metadata.namespace") return own_namespace == namespace_;
-    const auto is_watched = [&](std::string_view name) { return trim(name) == namespace_; };
-    return trim(variable.text_at("value")).empty() || std::ranges::any_of(split(variable.text_at("value"), ','), is_watched);
+    const std::string_view field = at(variable, {"valueFrom", "fieldRef"}).text_at("fieldPath");
+    if (field == "metadata.namespace") return deployment.namespace_ == namespace_;
+    const Value* value = variable.find("valueFrom") == nullptr ? &at(variable, "value") : nullptr;
+    // Operator Lifecycle Manager passes the list in an annotation of the pod.
+    if (const std::vector<std::string_view> parts = split(field, '\''); parts.size() == 3 && parts.front() == "metadata.annotations[")
+      value = at(deployment.tree, {"spec", "template", "metadata", "annotations"}).find(parts[1]);
+    // An unknown list counts only in the operator's own namespace, or if an upstream operator has written to the resource.
+    if (value == nullptr) return deployment.namespace_ == namespace_ || has_upstream_marks(resource);
+    const std::string_view list = value->is_string() ? trim(value->string()) : "";
+    return list.empty() || std::ranges::any_of(split(list, ','), [&](std::string_view name) { return trim(name) == namespace_; });
   }
   return false;
 }
@@ -48,7 +61,23 @@ std::string_view served_namespace(const Value& object) {
 
 bool serves_other_namespace(const ComparedObject& rendered, const ComparedObject& live) {
   return rendered.namespace_.empty() && !served_namespace(live.tree).empty() &&
-         served_namespace(live.tree) != served_namespace(rendered.tree);
+         served_namespace(live.tree) != metadata_text(rendered.node->origin->root, "namespace");
+}
+
+// The author of a resource has permissions only in its namespace. A label such as aggregate-to-view would affect all others.
+void confine_to_namespace(ComparedObject& object, const std::vector<ComparedObject>& rendered) {
+  Value& metadata = *object.tree.find("metadata");
+  metadata.erase("annotations");
+  if (Value* labels = metadata.find("labels"); labels != nullptr && labels->is_map()) {
+    erase_if(labels->members(), [](const Member& label) {
+      return !label.key.starts_with("app.kubernetes.io/") && label.key != "app" && label.key != "component" &&
+             label.key != "pravega_cluster";
+    });
+  }
+  for (const ComparedObject& claim : rendered) {
+    if (object.kind == "PersistentVolume" && at(claim.tree, "spec").text_at("volumeName") == object.name)
+      object.tree.find("spec")->set("claimRef", Value::map({{"name", claim.name}, {"namespace", claim.namespace_}}));
+  }
 }
 
 // Other applications can have the labels or annotations, so the name must match too.
@@ -77,9 +106,11 @@ std::string upstream_operator(const Value& resource, const std::vector<ComparedO
   const std::string image = concat({"/", kind.substr(0, kind.rfind("cluster")), "-operator"});
   for (const ComparedObject& deployment : deployments) {
     if (integer_at(deployment.tree, {"spec", "replicas"}) + integer_at(deployment.tree, {"status", "replicas"}) == 0) continue;
+    // The author of a custom resource can add any sidecar to its controllers.
+    if (!at(deployment.tree, {"spec", "selector", "matchLabels", "pravega_cluster"}).is_null()) continue;
     for (const Value& container : items(at(deployment.tree, {"spec", "template", "spec", "containers"}))) {
       if (("/" + parse_image(std::string(container.text_at("image"))).repository).ends_with(image) &&
-          watches_namespace(container, deployment.namespace_, metadata_text(resource, "namespace"))) {
+          watches_resource(deployment, container, resource)) {
         return deployment.namespace_ + "/" + deployment.name;
       }
     }
@@ -90,7 +121,7 @@ std::string upstream_operator(const Value& resource, const std::vector<ComparedO
 bool comes_from_upstream(const ResourceGroup& group, const std::vector<ComparedObject>& objects) {
   for (const GroupMember& member : group) {
     const Value& resource = member.resource;
-    if (has_upstream_finalizer(resource) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource))) return true;
+    if (has_upstream_marks(resource)) return true;
     for (const ComparedObject& object : objects) {
       if (shows_operator_mode(object, resource)) return true;
     }
@@ -107,6 +138,7 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
     if (same != nullptr && serves_other_namespace(object, *same)) {
       conflict = concat({object.kind, "/", object.name, " is used by namespace ", served_namespace(same->tree)});
     }
+    if (object.namespace_.empty()) confine_to_namespace(object, rendered);
     if (object.namespace_.empty() || is_data(object)) continue;
     const Value current = same == nullptr ? Value() : same->tree;
     const Value& controller = controller_reference(current);
@@ -184,6 +216,27 @@ Value::List mode_marks(const std::vector<ComparedObject>& rendered, const std::v
         const std::string key = concat({kAnnotationPrefix, kOperatorModeMark});
         out.push_back(metadata_write(claim.tree, "annotations", Value::map({{key, mark.empty() ? Value() : Value(mark)}})));
       }
+    }
+  }
+  return out;
+}
+
+Value::List unused_permission_writes(const ResourceGroup& group, const std::vector<ComparedObject>& rendered, Answers& answers,
+                                     Snapshot& snapshot) {
+  Value::List out;
+  const ObjectIndex index(rendered);
+  for (const GroupMember& member : group) {
+    if (member.resource.text_at("kind") != "PravegaCluster") continue;
+    const std::string_view namespace_ = metadata_text(member.resource, "namespace");
+    const std::string name = names::segment_store_cluster_role(namespace_, metadata_text(member.resource, "name"));
+    snapshot.objects.clear();
+    for (const std::string_view kind : {"ClusterRole", "ClusterRoleBinding"})
+      answers.read({"rbac.authorization.k8s.io/v1", kind, {}, name, Tolerate::not_found_or_forbidden}, snapshot);
+    // Only the binding shows which namespace the two objects serve, so it is deleted last.
+    if (snapshot.objects.empty() || served_namespace(snapshot.objects.back().tree) != namespace_) continue;
+    for (const ComparedObject& object : snapshot.objects) {
+      if (index.find(object) == nullptr && has_our_marks(object.tree))
+        out.push_back(request_value({execution::Write::Verb::remove, object.tree, Value::map({{"propagationPolicy", "Background"}})}));
     }
   }
   return out;

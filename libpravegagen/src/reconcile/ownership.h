@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "reconcile/answers.h"
 #include "reconcile/resource_groups.h"
 
 namespace pvg::reconcile {
@@ -32,6 +33,10 @@ void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<Compare
 // Returns the patches that record the mode on the PVCs, so that a recreated resource gets the same mode.
 [[nodiscard]] Value::List mode_marks(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
                                      bool is_operator_mode);
+
+// Returns the deletions of a ClusterRole and its binding that are no longer rendered. They have no owner, and a plan cannot list them.
+[[nodiscard]] Value::List unused_permission_writes(const ResourceGroup& group, const std::vector<ComparedObject>& rendered,
+                                                   Answers& answers, Snapshot& snapshot);
 
 // Returns whether the user has asked to delete the data together with this member.
 [[nodiscard]] bool deletes_data(const ResourceGroup& group, std::size_t index);

@@ -86,7 +86,7 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
     is_stalled = step.waited_seconds >= timeout_minutes(resource) * 60;
     if (is_stalled && !pods.holds && !health.unready_pods.empty())
       message += ". Pods that are not ready: " + join(health.unready_pods, ", ");
-    if (is_stalled) reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
+    if (is_stalled && reason != "Conflict") reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
   }
   if (reason == "WriteFailed") is_stalled = has_failed_for_long(resource, now);
   // A cluster that only waits for an approval runs what its resource specifies.

@@ -2,3 +2,4 @@
 pravegagen_internal_program(call_driver driver.cc)
 pravegagen_pytest(reconcile capi test_reconcile.py SAMPLED)
 pravegagen_pytest(drift capi test_drift.py SAMPLED)
+pravegagen_pytest(isolation capi test_isolation.py)

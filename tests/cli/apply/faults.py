@@ -32,12 +32,16 @@ class FaultyKubectl(Kubectl):
         self.refusals = 0  # The connection is lost at the next write, for this number of commands.
         self.writes_until_kill = 0
         self.is_offline = False
+        self.failed_reads = {}  # How many times each list fails, by the argument of `kubectl get`.
 
     def run(self, command):
         self.is_offline = self.refusals > 0 and (self.is_offline or command.is_write)
         if self.is_offline:
             self.refusals -= 1
             return 1, "", "The connection to the server was refused\n"
+        if command.verb == "get" and self.failed_reads.get(command.arguments[0]):
+            self.failed_reads[command.arguments[0]] -= 1
+            return 1, "", "Error from server (InternalError): etcd is unavailable\n"
         if command.is_write and self.rejects_writes:
             return 1, "", "Error from server (Forbidden): not allowed\n"
         if command.is_write and self.hangs:

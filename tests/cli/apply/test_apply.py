@@ -14,6 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
+import yaml
 from cluster.gateway import Gateway
 from faults import FaultyCluster, FaultyKubectl
 
@@ -265,6 +266,47 @@ class ApplyTest(unittest.TestCase):
     def test_shows_why_the_api_server_rejects_a_write(self) -> None:
         self.kubectl.rejects_writes = True
         self.assertEqual(self.expect(4, "apply")[1].count("Error from server (Forbidden): not allowed"), 1)
+
+    def test_failed_list_is_not_an_empty_list(self) -> None:
+        for types in ("pods", "roles,rolebindings"):
+            self.kubectl.failed_reads = {types: 99}
+            self.assertIn("etcd is unavailable", self.expect(4, "apply")[1])
+            self.assertEqual(self.writes(), [])
+        self.kubectl.failed_reads = {"pods": 1}
+        self.cluster.forbidden_kinds = ("Role",)
+        self.assertEqual(self.expect(0, "apply")[1].count("you may not list roles"), 1)
+
+    def test_status_retries_until_its_timeout(self) -> None:
+        self.expect(0, "apply")
+        for failures, code in ((3, 0), (99, 4)):
+            self.kubectl.failed_reads = {"sts,deploy,pods,pvc,svc,pdb,job": failures}
+            self.expect(code, "status", "--wait=1m")
+
+    def hook(self, code: int, annotations: dict[str, str], spec: str) -> str:
+        """Runs one sync of Argo CD's hook, and returns its log."""
+        metadata = {"name": "zk", "annotations": {f"pravegagen.io/{name}": value for name, value in annotations.items()}}
+        self.put("zk.yaml", ZOOKEEPER.replace("{name: zk}", json.dumps(metadata)).replace("replicas: 3", spec))
+        environment = {"ARGOCD_APP_NAME": "app", "ARGOCD_APP_NAMESPACE": "streams",
+                       "ARGOCD_APP_PARAMETERS": '[{"name": "hookImage", "string": "pravegagen:test"}]'}
+        rendered = subprocess.check_output([self.pravegagen, "render", "--argocd", "zk.yaml"], cwd=self.folder, env=environment)
+        (pod,) = [obj for obj in yaml.safe_load_all(rendered) if obj["kind"] == "Pod"]
+        container = pod["spec"]["containers"][0]
+        flags = [word for word in container.get("command", []) + container.get("args", []) if word.startswith("-")]
+        return "".join(self.expect(code, "apply", *flags))
+
+    def test_hook_uses_an_acknowledgment_once(self) -> None:
+        self.hook(0, {}, "replicas: 3")
+        for tick_time, value, code in ((3000, "missing-pods", 0), (4000, "missing-pods", 1), (4000, "missing-pods@2", 0)):
+            self.cluster.fail_pod("zk-0")
+            log = self.hook(code, {"accept": value}, f"config: {{tickTime: {tick_time}}}")
+            self.assertEqual("has been used" in log, bool(code), log)
+
+    def test_hook_records_a_replacement_before_the_next_stage(self) -> None:
+        self.hook(0, {}, "replicas: 3")
+        self.cluster.fail_pod("zk-2")
+        self.hook(1, {"replace": "zk-2"}, "image: {repository: missing/zookeeper, tag: 0.2.15}")
+        self.hook(0, {"replace": "zk-2"}, "replicas: 3")
+        self.assertEqual(self.cluster.deleted.count("PersistentVolumeClaim/data-zk-2"), 1)
 
     def test_shows_the_log_of_a_failed_job(self) -> None:
         self.expect(0, "apply")

@@ -167,9 +167,10 @@ class Call:
         return self.show([{"current-context": self.context, "contexts": [{"name": self.context, "context": {"namespace": self.namespace}}],
                            "clusters": [{"cluster": {"server": "https://fake"}}]}])
 
+    def run_version(self):
+        return "Server Version: v1.34.3\n"
+
     def run_get(self):
-        if self.flags.get("raw") == "/version":
-            return "{}"
         targets, is_optional = self.targets(), "ignore-not-found" in self.flags
         found = [obj for target in targets for obj in self.find(*target, is_optional)]
         return self.show(found, len(targets) > 1 or not targets[0][1]) if found or not is_optional else ""

@@ -5,7 +5,7 @@ from .bookkeeper import BookKeeper
 from .garbage import collect_garbage
 from .jobs import run_job, store_size
 from .objects import at, has_condition, json_patched, ordinal, parse_selector, selects
-from .pods import start_pods, waiting_status
+from .pods import bind_volumes, start_pods, waiting_status
 from .workloads import run_workload, update_status
 from .zookeeper import Ensemble
 
@@ -34,6 +34,7 @@ class Cluster(ApiServer):
         self.rejected_pods = set()  # These pods, and the pods of these Jobs, are not created.
         self.holds_pods = False  # No pod starts.
         self.forbidden_kinds = ()  # These kinds cannot be listed.
+        self.forbidden_objects = ()  # Objects of these kinds cannot be read by name.
         self.missing_kinds = ("Certificate",)  # kubectl finds no CRD for these kinds.
 
     def acquire(self, obj):
@@ -82,6 +83,7 @@ class Cluster(ApiServer):
         self.seconds += seconds
         collect_garbage(self)
         self.failed_pods = {uid: end for uid, end in self.failed_pods.items() if end > self.seconds and uid in self.uids("Pod").values()}
+        bind_volumes(self)
         started = start_pods(self)
         for workload in self.workloads():
             run_workload(self, workload, started)
@@ -106,10 +108,10 @@ class Cluster(ApiServer):
         try:
             if request.get("dryRun"):
                 return self.apply(request["dryRun"], "pravegagen", dry_run=True)
+            if kind in (self.forbidden_objects if request.get("name") else self.forbidden_kinds):
+                raise ApiError(403, f"{kind.lower()}s is forbidden")
             if request.get("name"):
                 return self.require(kind, request["name"])
-            if kind in self.forbidden_kinds:
-                raise ApiError(403, f"{kind.lower()}s is forbidden")
         except ApiError as error:
             return error.status()
         items = self.all(kind)

@@ -1,4 +1,4 @@
-"""The scheduler and the kubelet."""
+"""The scheduler, the binding of PersistentVolumes, and the kubelet."""
 
 from .objects import PVC, at, has_condition, is_deleting, merged, selects, server_of
 
@@ -32,6 +32,14 @@ def find_node(cluster, pod):
                     taken.add((term["topologyKey"], node[term["topologyKey"]]))
     terms = at(affinity(pod, "nodeAffinity"), "nodeSelectorTerms") or [{}]
     return next((name for name, labels in cluster.nodes.items() if taken.isdisjoint(labels.items()) and any(selects(t, labels) for t in terms)), None)
+
+
+def bind_volumes(cluster):
+    for volume in cluster.all("PersistentVolume"):
+        for claim in cluster.all(PVC):
+            if claim["spec"].get("volumeName") == volume.name:
+                reference = {"apiVersion": "v1", "kind": PVC, "namespace": claim["metadata"]["namespace"], "name": claim.name, "uid": claim.uid}
+                cluster.commit(merged(volume, {"spec": {"claimRef": reference}}))
 
 
 def schedule(cluster, pod):
