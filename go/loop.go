@@ -50,6 +50,18 @@ type Read struct {
 	// If DryRun is set, send it to the named object as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen, and
 	// return the response. This validates a replacement before the old object is deleted. A Client that ignores it skips the validation.
 	DryRun JSONText `json:",omitempty"`
+	// If Query is set, send it to the named pod, and return {"output": TEXT}. With a Client that ignores it, the library checks only the
+	// readiness of the pods, and not the state of their servers.
+	Query *Query `json:",omitempty"`
+}
+
+// Query requests the standard output of a command that changes nothing, or some recent lines of a log. Give up after about 20 seconds,
+// because the request hangs if the node of the pod is lost.
+type Query struct {
+	Container    string
+	Command      []string // an exit code other than 0 is an error; if it is empty, read the log
+	SinceSeconds int64    // the period of the log
+	Contains     []string // return only the lines of the log that contain one of these texts
 }
 
 // JSONText is encoded JSON. Unlike json.RawMessage it is comparable, so a [Read] can be a map key.

@@ -41,7 +41,7 @@ type Event struct {
 // invalid resource or a failed write affects only the outcome of its own group.
 //
 // Call it again when an object changes, and also immediately after PhaseWrite, a few seconds after PhaseWait or a failed write, and
-// about a minute after PhaseBlocked.
+// about a minute after PhaseBlocked or PhaseDone. The library queries the servers at that interval.
 func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, error) {
 	options := map[string]any{"namespace": r.Namespace, "now": now.UTC().Format(time.RFC3339)}
 	var output struct {

@@ -1,14 +1,13 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"path"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -16,10 +15,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/httpstream"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/remotecommand"
 
 	"pravegagen.io/operator/internal/pravegagen"
 )
@@ -34,11 +31,13 @@ type apiClient struct {
 	config *rest.Config
 	rest   rest.Interface
 	mapper meta.RESTMapper
+
+	upstreamNamespaces []string // in which to look for an upstream operator; empty for all namespaces
 }
 
 func newAPIClient(config *rest.Config, mapper meta.RESTMapper) (*apiClient, error) {
 	client, err := rest.UnversionedRESTClientFor(dynamic.ConfigFor(config))
-	return &apiClient{config, client, mapper}, err
+	return &apiClient{config: config, rest: client, mapper: mapper}, err
 }
 
 // request starts a request about an object, or about a list if the reference has no name.
@@ -62,32 +61,62 @@ func (c *apiClient) request(method string, object pravegagen.Reference) (*rest.R
 	return request, nil
 }
 
+func apiError(err error) error {
+	var rejected *apierrors.StatusError
+	if errors.As(err, &rejected) {
+		return &pravegagen.APIError{Code: int(rejected.Status().Code), Message: rejected.Error()}
+	}
+	return err
+}
+
 func send(ctx context.Context, request *rest.Request) ([]byte, error) {
 	result := request.Timeout(requestTimeout).Do(ctx)
-	var rejected *apierrors.StatusError
-	if errors.As(result.Error(), &rejected) {
-		return nil, &pravegagen.APIError{Code: int(rejected.Status().Code), Message: rejected.Error()}
+	if err := result.Error(); err != nil {
+		return nil, apiError(err)
 	}
 	return result.Raw()
 }
 
+// stream passes the response to a function, without keeping it in memory.
+func stream(ctx context.Context, request *rest.Request, read func(io.Reader) error) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	body, err := request.Stream(ctx)
+	if err != nil {
+		return apiError(err)
+	}
+	return errors.Join(read(body), body.Close())
+}
+
 func (c *apiClient) Read(ctx context.Context, read pravegagen.Read) ([]byte, error) {
+	object := pravegagen.Reference{APIVersion: read.APIVersion, Kind: read.Kind, Namespace: read.Namespace, Name: read.Name}
+	if read.Query != nil {
+		return c.query(ctx, object, read.Query)
+	}
+	if read.Kind == "Deployment" && read.Namespace == "" && read.Name == "" && read.LabelSelector == "" {
+		return c.upstreamOperators(ctx, read)
+	}
 	method := http.MethodGet
 	if read.DryRun != "" {
 		method = http.MethodPatch
 	}
-	request, err := c.request(method, pravegagen.Reference{APIVersion: read.APIVersion, Kind: read.Kind, Namespace: read.Namespace, Name: read.Name})
+	request, err := c.request(method, object)
 	if err != nil {
 		return nil, err
 	}
 	if read.DryRun != "" {
-		request.SetHeader("Content-Type", string(types.ApplyPatchType)).Param("dryRun", metav1.DryRunAll).Param("force", "true").
-			Param("fieldManager", "pravegagen").Body([]byte(read.DryRun))
+		return send(ctx, request.SetHeader("Content-Type", string(types.ApplyPatchType)).Param("dryRun", metav1.DryRunAll).
+			Param("force", "true").Param("fieldManager", "pravegagen").Body([]byte(read.DryRun)))
 	}
 	if read.LabelSelector != "" {
 		request.Param("labelSelector", read.LabelSelector)
 	}
-	return send(ctx, request)
+	answer := answerBuffer{ctx: ctx}
+	err = stream(ctx, request, func(body io.Reader) error {
+		_, err := io.Copy(&answer, body)
+		return err
+	})
+	return answer.data, err
 }
 
 func (c *apiClient) Write(ctx context.Context, write pravegagen.Write) error {
@@ -120,7 +149,10 @@ func (c *apiClient) Write(ctx context.Context, write pravegagen.Write) error {
 		}
 		request.SetHeader("Content-Type", "application/json").Body(body)
 	case pravegagen.VerbExec:
-		return c.exec(ctx, request.SubResource("exec"), write)
+		ctx, cancel := context.WithTimeout(ctx, execTimeout)
+		defer cancel()
+		_, err := c.exec(ctx, write.Object, write.Container, write.Command)
+		return err
 	default:
 		return fmt.Errorf("unknown verb %q", write.Verb)
 	}
@@ -137,35 +169,4 @@ func deleteOptions(write pravegagen.Write) metav1.DeleteOptions {
 		options.PropagationPolicy = new(metav1.DeletionPropagation(write.PropagationPolicy))
 	}
 	return options
-}
-
-// exec tries WebSocket and then SPDY, as kubectl does.
-func (c *apiClient) exec(ctx context.Context, request *rest.Request, write pravegagen.Write) error {
-	request.Param("container", write.Container).Param("stdout", "true").Param("stderr", "true")
-	for _, argument := range write.Command {
-		request.Param("command", argument)
-	}
-	websocket, err := remotecommand.NewWebSocketExecutor(c.config, http.MethodGet, request.URL().String())
-	if err != nil {
-		return err
-	}
-	spdy, err := remotecommand.NewSPDYExecutor(c.config, http.MethodPost, request.URL())
-	if err != nil {
-		return err
-	}
-	executor, err := remotecommand.NewFallbackExecutor(websocket, spdy, func(err error) bool {
-		return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
-	})
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, execTimeout)
-	defer cancel()
-	var stdout, stderr bytes.Buffer
-	err = executor.StreamWithContext(ctx, remotecommand.StreamOptions{Stdout: &stdout, Stderr: &stderr})
-	if err == nil || ctx.Err() != nil { // After a timeout, the streams can still write to the buffers.
-		return err
-	}
-	output := strings.TrimSpace(stdout.String() + stderr.String())
-	return fmt.Errorf("%w: %s", err, strings.ToValidUTF8(output[max(0, len(output)-500):], ""))
 }

@@ -31,6 +31,8 @@ type options struct {
 	healthAddress  string
 	metricsAddress string
 	memoryLimitMiB int64
+
+	upstreamNamespaces []string
 }
 
 func main() {
@@ -41,6 +43,7 @@ func main() {
 	flag.StringVar(&o.healthAddress, "health-probe-bind-address", "0", "Address of /healthz and /readyz, such as :8081. 0 disables them")
 	flag.StringVar(&o.metricsAddress, "metrics-bind-address", "0", "Address of /metrics, such as :8080. 0 disables it")
 	flag.Int64Var(&o.memoryLimitMiB, "memory-limit", 128, "Memory in MiB that the library can use to reconcile one namespace")
+	upstream := flag.String("upstream-namespaces", "", "Other namespaces in which to look for an upstream operator, separated by commas. If empty, all namespaces")
 	version := flag.Bool("version", false, "Print the version and exit")
 	flag.Usage = func() {
 		fmt.Fprintf(os.Stderr, "Usage: [WATCH_NAMESPACE=NAMESPACE,...] %s [OPTION]...\n\nWithout WATCH_NAMESPACE, the operator manages all namespaces.\n\n", name)
@@ -56,7 +59,9 @@ func main() {
 		fmt.Println(name, pravegagen.Version())
 		return
 	}
-	o.namespaces = strings.FieldsFunc(os.Getenv("WATCH_NAMESPACE"), func(r rune) bool { return r == ',' || r == ' ' })
+	isSeparator := func(r rune) bool { return r == ',' || r == ' ' }
+	o.namespaces = strings.FieldsFunc(os.Getenv("WATCH_NAMESPACE"), isSeparator)
+	o.upstreamNamespaces = strings.FieldsFunc(*upstream, isSeparator)
 
 	logger := logr.FromSlogHandler(slog.NewJSONHandler(os.Stderr, nil))
 	ctrl.SetLogger(logger)

@@ -27,11 +27,12 @@ import (
 
 const workers = 4
 
-// delays are the times until the next step, unless an object changes sooner. After PhaseDone, only a change starts the next step.
+// delays are the times until the next step, unless an object changes sooner. The servers can fail without a change to any object.
 var delays = map[pravegagen.Phase]time.Duration{
 	pravegagen.PhaseWrite:   time.Millisecond,
 	pravegagen.PhaseWait:    5 * time.Second,
 	pravegagen.PhaseBlocked: time.Minute,
+	pravegagen.PhaseDone:    time.Minute,
 }
 
 var (
@@ -64,6 +65,7 @@ func newOperator(config *rest.Config, o options) (ctrl.Manager, *operator, error
 		return nil, nil, err
 	}
 	client, err := newAPIClient(config, manager.GetRESTMapper())
+	client.upstreamNamespaces = o.upstreamNamespaces
 	return manager, &operator{client: client, watches: newWatches(manager, o), memoryLimit: o.memoryLimitMiB << 20,
 		now: func(string) time.Time { return time.Now() }, backoff: newBackoff(), failures: newBackoff()}, err
 }
@@ -83,7 +85,7 @@ func (o *operator) reconciler(namespace string) *pravegagen.Reconciler {
 // Reconcile performs one step for each group of linked resources in a namespace.
 func (o *operator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	namespace, log := request.Name, ctrl.LoggerFrom(ctx)
-	outcomes, err := o.reconciler(namespace).Reconcile(ctx, o.now(namespace))
+	outcomes, err := o.reconciler(namespace).Reconcile(withPassLimits(ctx, o.memoryLimit), o.now(namespace))
 	if err = passError(namespace, outcomes, err); err != nil {
 		if o.failures.NumRequeues(request) >= silentRetries && ctx.Err() == nil {
 			groupCount.DeletePartialMatch(prometheus.Labels{"namespace": namespace})
@@ -167,7 +169,7 @@ type namespaceClient struct {
 }
 
 func (c namespaceClient) Read(ctx context.Context, read pravegagen.Read) ([]byte, error) {
-	if read.Namespace == c.namespace && read.DryRun == "" {
+	if read.Namespace == c.namespace && read.DryRun == "" && read.Query == nil {
 		if err := c.operator.watches.subscribe(ctx, read); err != nil {
 			return nil, err
 		}

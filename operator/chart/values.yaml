@@ -11,6 +11,9 @@ watchNamespaces: []
 # With watchNamespaces, also grant the cluster-wide permissions. The operator needs them for NFS long-term storage (a PersistentVolume),
 # for external access by NodePort (a ClusterRole), and to detect an upstream operator that runs in another namespace.
 clusterWideAccess: false
+# The operator leaves a new resource alone while an upstream operator watches it. It looks for one in the namespace of the resource and in
+# these namespaces. If the list is empty, it looks in all namespaces, so any user who can create a Deployment can delay new clusters.
+upstreamNamespaces: []
 
 # One replica is active. The others take over when it stops.
 replicas: 1

@@ -36,6 +36,9 @@ spec:
         - --metrics-bind-address=:8080
         - --health-probe-bind-address=:8081
         - --memory-limit={{ .Values.memoryLimit }}
+        {{- with .Values.upstreamNamespaces }}
+        - {{ join "," . | printf "--upstream-namespaces=%s" | quote }}
+        {{- end }}
         env:
         - {name: WATCH_NAMESPACE, value: {{ join "," .Values.watchNamespaces | quote }}}
         ports:
