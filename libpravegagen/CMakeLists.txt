@@ -7,7 +7,7 @@ set(generated_include ${CMAKE_CURRENT_BINARY_DIR}/include)
 configure_file(include/pravegagen/version.h.in ${generated_include}/pravegagen/version.h @ONLY)
 
 set(layers text value schema catalog resources program rules definitions kubernetes model resolve graph components effective compare change
-  survival sizing status operations plan printers execution adoption topology bundle commands reconcile capi)
+  survival sizing operations health status plan printers execution adoption topology bundle commands reconcile capi)
 
 # The layers are compiled in a few large units, because most of the compile time goes into the standard library's templates, once per
 # unit. Names in anonymous namespaces must therefore be unique within a unit.
@@ -21,7 +21,7 @@ function(add_unit name)
 endfunction()
 
 add_unit(pvg_model program rules model resolve graph components effective survival)
-add_unit(pvg_tools definitions compare change sizing status operations plan printers execution adoption topology bundle commands reconcile capi)
+add_unit(pvg_tools definitions compare change sizing operations health status plan printers execution adoption topology bundle commands reconcile capi)
 add_unit(pvg_values text value schema catalog resources kubernetes)
 target_compile_options(pvg_tools PRIVATE ${PRAVEGAGEN_COLD_CODE_FLAGS})
 # The WebAssembly module is optimized for size, except for the code in which a render spends most of its time.
@@ -34,7 +34,7 @@ foreach(script IN LISTS scripts)
   cmake_path(GET script FILENAME name)
   pravegagen_string_literal(${script} literal)
   string(REGEX REPLACE "(\n|\\() *# shellcheck [^\n]*\n( *# shellcheck [^\n]*\n)*" "\\1" literal "${literal}")
-  if(name STREQUAL "plan-functions.sh")
+  if(name MATCHES "^(plan-functions|server-queries).sh$")
     string(REGEX REPLACE "\n# [^\n]*" "" literal "${literal}")
   endif()
   file(CONFIGURE OUTPUT shell/${name}.inc CONTENT "@literal@\n" @ONLY)

@@ -174,7 +174,8 @@ func TestFailedPass(t *testing.T) {
 		m.pass.Lock()
 		startOperator().reconciler(m.namespace).MemoryLimit = 8 << 20
 		for i := range 9 {
-			m.apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: large-%d}, data: {a: %s}}", i, strings.Repeat("x", 1e6)))
+			m.apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: large-%d, labels: {app: pravega-cluster}}, data: {a: %s}}", i,
+				strings.Repeat("x", 1e6)))
 		}
 		m.pass.Unlock()
 		m.awaitText(zkKind, "zk", "Stalled", failureReason, "memory")

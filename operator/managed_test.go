@@ -43,6 +43,7 @@ type managed struct {
 	hook     atomic.Pointer[func(*pravegagen.Write)] // called before each write
 
 	lacksCount atomic.Bool // autoscaled bookies have no spec.replicas, so the operator must set it
+	hasServers atomic.Bool // the bookies answer queries, although simulated pods have no containers
 
 	pass    sync.Mutex // held during a call of Reconcile
 	kill    context.CancelFunc
@@ -115,8 +116,13 @@ func (m *managed) checkPermission(err error) {
 }
 
 func (o *testOperator) Read(ctx context.Context, read pravegagen.Read) ([]byte, error) {
+	m := ctx.Value(spaceKey{}).(*managed)
+	if read.Query != nil && read.Query.Container == "bookie" && m.hasServers.Load() {
+		writable := strings.Join(read.Query.Command[4:], `": null, "`)
+		return fmt.Appendf(nil, `{"output": %q}`, "{}\n[]\n{\""+writable+"\": null}\n"), nil
+	}
 	text, err := o.api.Read(ctx, read)
-	ctx.Value(spaceKey{}).(*managed).checkPermission(err)
+	m.checkPermission(err)
 	return text, err
 }
 

@@ -50,6 +50,9 @@ func TestAutoscaledBookies(t *testing.T) {
 			m.Fatalf("%v matches %d pods", scale, len(pods))
 		}
 		m.patch(bkKind, "bk", "{spec: {replicas: 4}}")
+		m.awaitText(bkKind, "bk", "Reconciling", "only while the condition Serving is true")
+		m.hasServers.Store(true)
+		m.skew.Add(int64(time.Minute))
 		m.allReady()
 		m.hasBookies(4)
 		m.unchanged(others)

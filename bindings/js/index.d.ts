@@ -145,7 +145,7 @@ export class OutOfMemory extends RangeError {}
 
 /** The connection of a Loop to the Kubernetes API server. */
 export interface Client {
-  /** Gets or lists objects from the API server, never from a cache. Returns the response as JSON text or as an object. See also `Read.dryRun`. */
+  /** Gets or lists objects from the API server, never from a cache. Returns the response as JSON text or as an object. See also `Read.dryRun` and `Read.query`. */
   read(read: Read): Promise<string | Uint8Array | object> | string | Uint8Array | object;
   /** Performs one write, and throws if the write fails. Deleting a missing object is not a failure. */
   write(write: Write): unknown;

@@ -329,6 +329,19 @@ export interface Read {
   labelSelector?: string;
   /** A manifest to validate. Send it as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen. */
   dryRun?: Record<string, unknown>;
+  /** A query to the named pod. Answer with {"output": TEXT}, or with a Status after a failure or about 20 seconds. */
+  query?: Query;
+}
+
+/** A query to the named pod. Answer with {"output": TEXT}, or with a Status after a failure or about 20 seconds. */
+export interface Query {
+  container: string;
+  /** Run this command, which changes nothing, and return its standard output. Without it, return the log. */
+  command?: string[];
+  /** The period of the log. */
+  sinceSeconds?: number;
+  /** Return only the lines of the log that contain one of these texts. */
+  contains?: string[];
 }
 
 /** A request that changes one object. */
@@ -483,6 +496,14 @@ export interface Preconditions {
   owned?: boolean;
   /** Stop if the PVC of the action has spec.volumeName, because it can then contain data. */
   unbound?: boolean;
+  /** Stop unless the StatefulSet of the action has the update strategy OnDelete. */
+  held?: boolean;
+  /** Stop instead of deleting a pod that has a bound PVC with a deletionTimestamp. */
+  intactClaims?: boolean;
+  /** Before a ready pod stops, wait until the other servers of its component serve and no ledger is under-replicated (day-two.md). */
+  healthyServers?: boolean;
+  /** Before a writable bookie stops, wait until this many other bookies, or all of them, are writable. */
+  ensembleSize?: number;
   /** Stop if the pod with this name is ready. */
   unreadyPod?: string;
   /** Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it. */

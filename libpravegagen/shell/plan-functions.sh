@@ -21,7 +21,7 @@ read_fields() {
 # Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
 poll() {
   local waiting seen='|' since=$SECONDS rejections=0
-  started=$SECONDS target='' next_ordinal=0
+  started=$SECONDS target='' next_ordinal=0 has_answers=''
   until waiting= && "$@"; do
     if [ -z "$waiting" ]; then
       ((++rejections < 6)) || exit 1
@@ -128,6 +128,11 @@ is_ready() {
 is_still_unready() {
   if is_ready "$1"; then plan_outdated "$1 is ready again"; fi
   waiting=
+}
+
+is_held() {
+  read_fields '{.spec.updateStrategy.type}' "$1"
+  [ "$fields" = OnDelete ] || plan_outdated "Another program has changed the update strategy of $1"
 }
 
 is_unbound() {
@@ -244,26 +249,164 @@ delete_selected() {
   done
 }
 
-# Usage: delete_pod SET ORDINAL UID
-delete_pod() {
-  if [ -z "$ns" ]; then read_fields '{.metadata.namespace}' "statefulset/$1"; fi
-  delete_uid "pod/$1-$2" "/api/v1/namespaces/${ns:-$fields}/pods/$1-$2" "$3" Background
+# Usage: stop_pod POD UID KEEPS_CLAIMS [FIRST_POD RESOURCE_VERSION]. src/execution/pod_stop.cc explains the annotation.
+stop_pod() {
+  local namespace node names name claims=()
+  read_fields '{.metadata.namespace},{.spec.nodeName},{.spec.volumes[*].persistentVolumeClaim.claimName}' "pod/$1"
+  IFS=, read -r namespace node names <<<"$fields"
+  [ -n "$fields" ] || return 0
+  if "$3" && [[ $node && $names ]]; then
+    for name in $names ${names%% *}; do claims+=("persistentvolumeclaim/$name"); done
+    read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.phase} {end}' "${claims[@]}"
+    [[ $fields != *ZBound* ]] || plan_outdated "A PVC of pod/$1 is being deleted"
+  fi
+  if [ -n "${4-}" ]; then
+    kube patch "pod/$4" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$5"'","annotations":{"pravegagen.io/stopping":"'"$2"'"}}}' >/dev/null || return
+  fi
+  delete_uid "pod/$1" "/api/v1/namespaces/$namespace/pods/$1" "$2" Background
 }
 
+# Usage: delete_broken_pods SET KEEPS_CLAIMS
 delete_broken_pods() {
   local i
   read_observed "statefulset/$1" || return
   for ((i = 0; i < desired; i++)); do
     ((i > 0)) || read_pods "$1" "$desired"
     [[ ${states[i]} == unready && ${revisions[i]} != "$latest" ]] || continue
-    delete_pod "$1" "$i" "${uids[i]}" || return
+    stop_pod "$1-$i" "${uids[i]}" "$2" || return
     read_pods "$1" "$desired"
   done
 }
 
-# Usage: replace_pods SET ascending|descending|restart
+# Usage: read_servers SET:COUNT... Sets $servers to a sorted line for each ready pod, and $addresses. Fails if a pod is not ready.
+read_servers() {
+  local one i names=()
+  for one; do for ((i = 0; i < ${one#*:}; i++)); do names+=("pod/${one%:*}-$i"); done; done
+  servers='' addresses=()
+  ((${#names[@]} > 0)) || return 0
+  read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status} {.metadata.name} {.metadata.name}.{.spec.subdomain} {.metadata.uid} {.metadata.resourceVersion} ,{.spec.containers[*].name}, {.metadata.annotations.pravegagen\.io/stopping}{"\n"}{end}' "${names[@]}" "${names[0]}"
+  servers=$(sed -n 's/^True //p' <<<"$fields" | LC_ALL=C sort -u)
+  while read -r _ one _; do [ -z "$one" ] || addresses+=("${one%.}"); done <<<"$servers"
+  ((${#addresses[@]} == ${#names[@]}))
+}
+
+# Usage: ask_any CONTAINER QUERY PARSER. The answer of the server that sees the most other servers counts.
+ask_any() {
+  local address entry up most=-1 best=('' '')
+  for address in "${addresses[@]:0:3}"; do
+    health='' has_under_replicated='' up=0
+    fields=$(kube exec "${address%%.*}" -c "$1" -- bash -c "$(declare -f "$2"); $2"' "$@"' query "${addresses[@]}" 2>/dev/null) || continue
+    "$3" || continue
+    for entry in $health; do [[ $entry != *=[sr]* ]] || up=$((up + 1)); done
+    if ((up > most)); then most=$up best=("$health" "$has_under_replicated"); fi
+    if [[ $health == *" ${address%%.*}="[sr]* ]] && ((2 * up > ${#addresses[@]})); then break; fi
+  done
+  health=${best[0]} has_under_replicated=${best[1]}
+  ((most >= 0))
+}
+
+# The next three functions set $health to a word POD=STATE for each server. They fail if the servers cannot be queried.
+parse_bookies() {
+  local address pod read_only ledgers writable silent state is_listed=''
+  { read -r read_only; read -r ledgers; read -r writable; silent=$(cat); } <<<"$fields"
+  [[ $read_only == '{'*'}' && $writable == '{'*'}' && ($ledgers == '['*']' || $ledgers == 'No under replicated ledgers found'*) ]] || return 0
+  [[ $ledgers != '['*[0-9]* ]] || has_under_replicated=yes
+  for address in "${addresses[@]}"; do
+    pod=${address%%.*} state=down
+    if [[ $writable == *\""$pod"[-.:]* ]]; then state=serving is_listed=yes; elif [[ $read_only == *\""$pod"[-.:]* ]]; then state=read-only is_listed=yes; fi
+    if grep -qxF "$address" <<<"$silent"; then state=down; fi
+    health+=" $pod=$state"
+  done
+  [[ $is_listed || $read_only$writable != *\"* ]]
+}
+
+parse_members() {
+  local pod
+  for pod in "${addresses[@]%%.*}"; do
+    health+=" $(grep -m 1 -xF -e "$pod=serving" -e "$pod=down" <<<"$fields" || echo "$pod=unknown")"
+  done
+  [[ $health == *=[sd]* ]]
+}
+
+ask_segment_stores() {
+  local pod state
+  for pod in "${addresses[@]%%.*}"; do
+    state=$(kube logs "$pod" -c pravega-segmentstore --since=35s 2>/dev/null | awk 'function between(before, after, rest) {
+        rest = index($0, before) ? substr($0, index($0, before) + length(before)) : ""
+        return substr(rest, 1, index(rest, after) - 1) }
+      !/ZKSegmentContainerMonitor/ { next }
+      /Container Changes: / { split("", missing)
+        for (i = split(between("Desired = [", "]"), ids, /, */); i > 0; i--) missing[ids[i]]
+        for (i = split(between("Current = [", "]"), ids, /, */); i > 0; i--) delete missing[ids[i]] }
+      { delete missing[between(" Container ", " has been registered")]; failures[between("Stopping Container ", ".")]--
+        id = between("Starting container ", " failed") between(" Container ", " has been unregistered")
+        if (id != "" && ++failures[id] > 0) missing[id] }
+      END { state = "serving"; for (id in missing) state = "starting"; for (id in failures) if (failures[id] > 1) state = "failing"; print state }') || state=unknown
+    health+=" $pod=$state"
+  done
+  [[ $health == *=[sf]* ]]
+}
+
+# Fails if only the readiness of the pods can decide.
+ask_servers() {
+  health='' has_under_replicated=''
+  [ "${MISSING_PODS-}" != accepted ] && ((${#addresses[@]} > 1)) || return 1
+  case $servers in
+  *[,\ ]bookie[,\ ]*) ask_any bookie query_bookies parse_bookies && has_answers=yes ;;
+  *[,\ ]zookeeper[,\ ]*) ask_any zookeeper query_members parse_members && has_answers=yes ;;
+  *) ask_segment_stores && has_answers=yes ;;
+  esac
+  [ -n "$has_answers" ] || ! echo '    Only the readiness of the pods is checked, because their servers cannot be queried.' >&2
+}
+
+# Usage: can_spare POD ENSEMBLE_SIZE OUTDATED_PODS
+can_spare() {
+  local entry own=serving writable=0
+  [ -n "$health" ] || not_yet 'Cannot query the servers' || return
+  for entry in $health; do
+    case $entry in
+    "$1"=*) own=${entry#*=} ;;
+    *=serving) writable=$((writable + 1)) ;;
+    *=read-only) ;;
+    *) [[ $entry == *=failing && $health == *" $1=failing"* && " $3 " == *" ${entry%=*} "* ]] ||
+      not_yet "Pod ${entry%=*} is ready, but the state of its server is ${entry#*=}" || return ;;
+    esac
+  done
+  [ "$own" != down ] || return 0
+  [ -z "$has_under_replicated" ] || not_yet 'Some ledgers are under-replicated' || return
+  [ "$own" != serving ] || ((writable >= $2 || writable >= ${#addresses[@]} - 1)) ||
+    not_yet "A ledger needs $2 writable bookies, but only $writable would remain without $1"
+}
+
+# Usage: servers_serve STOPPED_POD SET:COUNT...
+servers_serve() {
+  local servers addresses health has_under_replicated
+  read_servers "${@:2}" && ask_servers || return 0
+  can_spare "$1" 0 ''
+}
+
+# Usage: stop_ready_pod OUTDATED_PODS IS_IN_ORDER KEEPS_CLAIMS ENSEMBLE_SIZE SET:COUNT... An empty size skips the queries.
+stop_ready_pod() {
+  local servers addresses health has_under_replicated first version rest pod order=$1 is_asked='' reason=''
+  read_servers "${@:5}" || [ "${MISSING_PODS-}" = accepted ] || not_yet 'A pod is not ready' || return
+  [ -n "$4" ] && ask_servers && is_asked=yes
+  read -r first _ _ version rest <<<"$servers"
+  ((${#addresses[@]} > 1)) || first=
+  if "$2"; then order=${1%% *}; else order="$(awk -v uid="${rest##* }" '$3 == uid { print $1 }' <<<"$servers") $1"; fi
+  for pod in $order; do
+    if [ -z "$is_asked" ] || can_spare "$pod" "$4" "$1"; then
+      waiting=
+      stop_pod "$pod" "$(awk -v pod="$pod" '$1 == pod { print $3 }' <<<"$servers")" "$3" "$first" "$version"
+      return
+    fi
+    reason=${reason:-$waiting}
+  done
+  not_yet "$reason. If this change is the fix, set the environment variable MISSING_PODS=accepted."
+}
+
+# Usage: replace_pods SET ascending|descending|restart KEEPS_CLAIMS ENSEMBLE_SIZE PEER:COUNT...
 replace_pods() {
-  local i n uid next='' down='' broken='' new_down='' old=()
+  local i n count next='' down='' broken='' new_down='' old=() outdated='' is_ordered=false is_in_order=false
   read_observed "statefulset/$1" || return
   read_pods "$1" "$desired"
   if [[ $2 == restart && ${restart%% *} != "$generation" ]]; then
@@ -271,25 +414,41 @@ replace_pods() {
     kube patch "statefulset/$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"annotations":{"pravegagen.io/restart":"'"$restart"'"}}}' || return
     read_pods "$1" "$desired"
   fi
+  [[ $policy == Parallel/* ]] || is_ordered=true
+  [ "$2" != ascending ] || is_in_order=true
   for ((n = 0; n < desired; n++)); do
     if [ "$2" = ascending ]; then i=$n; else i=$((desired - 1 - n)); fi
     old[i]=false
     if [[ ${states[i]} == *ready && ($2 == restart && "$restart " == *" ${uids[i]} "* || $2 != restart && ${revisions[i]} != "$latest") ]]; then old[i]=true; fi
     if [ "$2" = ascending ] && ((i < next_ordinal)); then old[i]=false; fi
+    if "${old[i]}"; then outdated+=${outdated:+ }$1-$i; fi
+    if "$is_ordered" && [ "${states[i]}" != ready ]; then broken=; fi
     case ${old[i]}/${states[i]} in true/unready) broken=${broken:-$i} ;; false/unready) new_down=$i ;; esac
     [ "${states[i]}" = ready ] || down=${down:-$i}
     [ "${old[i]}/${states[i]}" = false/ready ] || next=${next:-$i}
   done
-  if [[ $broken && ($2 == restart || $2 == descending && -z $new_down) ]]; then next=$broken; fi
+  if [[ $broken && ($2 == restart || $2 == descending && -z $new_down) ]]; then next=$broken; else broken=; fi
   if [ -z "$down" ] && ((min_ready > 0 && available < desired)); then not_yet 'A pod has not been ready for minReadySeconds yet' || return; fi
   [ -n "$next" ] || return 0
   "${old[next]}" || not_yet "Pod/$1-$next is not ready" || return
-  uid=${uids[next]}
   if [ "${states[next]}" = ready ]; then
     [[ -z $down || $2/${MISSING_PODS-} == ascending/accepted ]] || not_yet "Pod/$1-$down is not ready" || return
-    preconditions || return
+    ! "$is_ordered" || ((running <= desired)) || not_yet 'A scale-down has not finished' || return
+    count=$desired
+    preconditions && stop_ready_pod "$outdated" "$is_in_order" "$3" "$4" "$1:$count" "${@:5}" || return
+  else
+    [[ $broken || $is_in_order == true || $is_ordered == false ]] || not_yet "Pod/$1-$down is not ready" || return
+    stop_pod "$1-$next" "${uids[next]}" "$3" || return
   fi
-  delete_pod "$1" "$next" "$uid" && next_ordinal=$((next + 1)) && not_yet "Pod/$1-$next is not ready"
+  next_ordinal=$((next + 1))
+  not_yet "Pod/$1-$next is not ready"
+}
+
+# A server-side apply cannot remove this default of the API server, and OnDelete does not permit it.
+permit_on_delete() {
+  read_fields '{.spec.updateStrategy.rollingUpdate.maxUnavailable}' "$1"
+  [ -n "$fields" ] || return 0
+  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"spec":{"updateStrategy":{"rollingUpdate":null}}}'
 }
 
 restart_deployment() {

@@ -5,7 +5,7 @@ namespaced:
 - {apiGroups: [""], verbs: [create, patch], resources: [events]}
 - {apiGroups: [""], verbs: [delete, get, list, patch, watch], resources: [pods]}
 - {apiGroups: [""], verbs: [get, list, watch], resources: [secrets]}
-- {apiGroups: [""], verbs: [get], resources: [namespaces]}
+- {apiGroups: [""], verbs: [get], resources: [namespaces, pods/log]}
 - {apiGroups: ["apps"], verbs: [create, delete, get, list, patch, watch], resources: [deployments, statefulsets]}
 - {apiGroups: ["autoscaling"], verbs: [create, delete, get, list, patch, watch], resources: [horizontalpodautoscalers]}
 - {apiGroups: ["batch"], verbs: [create, delete, get, list, patch, watch], resources: [jobs]}

@@ -29,7 +29,7 @@ rules:
 - {"apiGroups":[""],"resources":["events"],"verbs":["create","patch"]}
 - {"apiGroups":[""],"resources":["pods"],"verbs":["delete","get","list","patch","watch"]}
 - {"apiGroups":[""],"resources":["secrets"],"verbs":["get","list","watch"]}
-- {"apiGroups":[""],"resources":["namespaces"],"verbs":["get"]}
+- {"apiGroups":[""],"resources":["namespaces","pods/log"],"verbs":["get"]}
 - {"apiGroups":["apps"],"resources":["deployments","statefulsets"],"verbs":["create","delete","get","list","patch","watch"]}
 - {"apiGroups":["autoscaling"],"resources":["horizontalpodautoscalers"],"verbs":["create","delete","get","list","patch","watch"]}
 - {"apiGroups":["batch"],"resources":["jobs"],"verbs":["create","delete","get","list","patch","watch"]}

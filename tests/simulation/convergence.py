@@ -2,6 +2,7 @@
 
 from cluster.api_server import with_defaults
 from cluster.bookkeeper import pod_of
+from cluster.jobs import LAST_TICK, run_job
 from cluster.managed_fields import without_fields_of
 from cluster.objects import PVC, at, claim_names, is_deleting, is_finished, is_ready, pod_names, server_of, storage_bytes
 
@@ -68,6 +69,14 @@ def workload_problems(world, workload):
             yield f"the ZooKeeper members are {', '.join(sorted(ensemble.members))}"
 
 
+def finish_size_job(world):
+    """The size Job is a rendered object. If a killed executor has created it, it ends without another one."""
+    names = {obj["metadata"]["name"] for obj in world.driver.render(world.input) if obj["kind"] == "Job"}
+    for job in (job for job in world.cluster.all("Job") if job.name in names):
+        for _ in range(0 if is_finished(job) else LAST_TICK):
+            run_job(world.cluster, world.cluster.get("Job", job.name))
+
+
 def remaining_work(world):
     """Yields the differences between the cluster and the input."""
     cluster = world.cluster
@@ -84,29 +93,40 @@ def remaining_work(world):
             yield f"{kind}/{name} differs from the input"
         elif kind in ("StatefulSet", "Deployment"):
             yield from workload_problems(world, live)
-    for job in cluster.all("Job"):
+    # A plan recognizes an unfinished removal by the PVCs of its bookie.
+    for job in (job for job in cluster.all("Job") if job.name.rpartition("-")[0] != world.deleted_claims):
         if not is_finished(job) and not is_deleting(job) and job.uid not in cluster.foreign and "gitops" not in cluster.applied.get(job.uid, ()):
             yield f"Job/{job.name} is still running"
     for bookie in sorted(set().union(*cluster.bookkeeper.ledgers) - cluster.bookkeeper.running()):
-        yield f"a ledger still lists the stopped bookie {bookie}"
+        # Autorecovery replaces a bookie whose volumes someone else has destroyed.
+        if pod_of(bookie) != world.deleted_claims:
+            yield f"a ledger still lists the stopped bookie {bookie}"
 
 
 def lasting_cause(world, outcome):
     """Returns the reason why no executor could continue without a user's decision, if there is one."""
     if outcome.state == "rejected" and world.change.is_one_way and world.input is world.old_input:
         return "the change cannot be reverted"
+    if "PVG1906" in outcome.details and world.cluster.get("StatefulSet", "more-bookie") and not world.cluster.get("StatefulSet", "bk-bookie"):
+        return "a half-installed pool of bookies looks like the new name of another pool"
     for workload in desired_workloads(world):
         live = world.cluster.get(workload["kind"], workload["metadata"]["name"])
         if outcome.state == "rejected" and live and server_of(live) == "zookeeper" and 2 * workload["spec"]["replicas"] <= live["spec"]["replicas"]:
             return "the remaining ZooKeeper members would not be a quorum"
     for pod in world.change.replace:
+        if f"--replace={pod} is not" in outcome.message and pod in world.stopped_by_others:
+            return "someone has removed the pod to replace"
         ensemble = world.cluster.ensemble_of(pod)
-        if ensemble.members and not ensemble.has_quorum() and pod in outcome.message:
+        if ensemble.members and 2 * len(ensemble.serving() - {pod}) <= len(ensemble.members) and pod in outcome.message:
             return "ZooKeeper has lost a volume and its quorum"
-    bookkeeper = world.cluster.bookkeeper
-    desired = desired_pods(world)
+    bookkeeper, desired = world.cluster.bookkeeper, desired_pods(world)
+    for pod in (pod for pod in world.change.replace if f"Job/{pod}-check" in outcome.message):
+        own = bookkeeper.ids_of(pod)
+        others = [set(map(pod_of, ledger - own)) for ledger in bookkeeper.ledgers if ledger & own and not (ledger - own) & bookkeeper.running()]
+        if others and all(pods.intersection(desired) <= world.stopped_by_others for pods in others):
+            return "the replaced bookie has the only available replica of a ledger"
     obtainable = bookkeeper.running() | {bookie for bookie in bookkeeper.intact() if pod_of(bookie) in desired}
     is_stranded = any(not ledger & obtainable and set(map(pod_of, ledger)) & world.stopped_by_others for ledger in bookkeeper.ledgers)
-    if is_stranded and "Job/" in outcome.message:
+    if is_stranded and ("Job/" in outcome.message or "nder-replicated" in outcome.message):
         return "someone stopped the only bookies that store a ledger"
     return None

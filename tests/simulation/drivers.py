@@ -52,7 +52,7 @@ class Driver:
     def installed_cluster(self, deployment):
         if deployment.name not in self.clusters:
             cluster = Cluster(create_nodes(deployment.nodes))
-            cluster.bookkeeper.replication = deployment.replication
+            cluster.bookkeeper.replication, cluster.bookkeeper.ensemble_size = deployment.replication, deployment.ensemble_size
             cluster.missing_kinds = () if any("certManager" in one for one in deployment.config) else cluster.missing_kinds
             self.install(deployment, cluster)
             self.clusters[deployment.name] = cluster
@@ -66,7 +66,7 @@ class Driver:
         world.teardown = None
         if outcome.state == "done":
             world.cluster.settle()
-            world.memory, world.deleted_counts = {}, {}
+            world.memory, world.deleted_sets = {}, {}
             if delete_data:
                 world.cluster.discard_data()
         return outcome
@@ -95,6 +95,8 @@ class Next(Driver):
                 perform_write(world, write)
         except ApiError as error:
             return error
+        finally:
+            world.check_announcement(step.get("risk") == "disruptive")
         world.memory[progress_key] = step.get("progress", "")
         return None
 
@@ -246,7 +248,9 @@ class Apply(Driver):
     def run(self, world):
         world.is_reading = False
         with self.connect(world) as gateway:
+            world.has_paused_writes = False
             code, output, errors = self.command(gateway, world.input, "apply", "--yes", environment=world.environment)
+        world.check_announcement("writes pause" in output)
         if "Cannot create a plan" in output:
             return self.failure(world, "rejected", code, output)
         return self.failure(world, "blocked", code, errors) if code else Outcome("done")
@@ -282,7 +286,9 @@ class Script(Apply):
                 previous = script, world.event_count
                 world.log("  a new script starts")
                 world.is_reading = False
+                world.has_paused_writes = False
                 code, _, errors = gateway.run(["bash", "plan.sh"], world.environment)
+                world.check_announcement("writes pause" in script)
                 if code:
                     return self.failure(world, "blocked", code, errors)
                 world.input.restart = world.input.replace = ()

@@ -38,6 +38,52 @@ def evict_pod(world, random):
     return f"Pod/{name} is evicted"
 
 
+def choose_server(world, random):
+    name = choose_pod(world, random)
+    return name if name and "controller" not in name and world.cluster.get("Pod", name).uid not in world.failed_pods else None
+
+
+def lose_node(world, random):
+    if not (name := choose_server(world, random)):
+        return None
+    seconds = random.choice((30, 200, 400, 2500))
+    world.cluster.lose_node_of(name, seconds)
+    return f"the node of Pod/{name} is lost for {seconds}s"
+
+
+def impair_servers(world, random):
+    """Fills the disks of bookies, cuts ZooKeeper members off, or stops segment containers."""
+    if not (name := choose_server(world, random)):
+        return None
+    prefix, seconds = name.partition("-")[0], random.choice((200, 400, 2500))
+    peers = [pod.name for pod in world.cluster.all("Pod") if pod.name.startswith(prefix) and pod.uid not in world.foreign and "controller" not in pod.name]
+    names = sorted({name, *random.choices(peers, k=random.choice((0, 1, 1)))})
+    world.cluster.impaired_pods |= dict.fromkeys(names, world.cluster.seconds + seconds)
+    return f"the servers of {', '.join(names)} are impaired for {seconds}s"
+
+
+def delete_claims(world, random):
+    name = choose_server(world, random)
+    # The loss of a second volume, or of the only replica, would not be the fault of the executor.
+    if not name or not world.mounts[world.cluster.get("Pod", name).uid] or world.deleted_claims or world.change.replace or world.deployment.replication < 2:
+        return None
+    world.deleted_claims = name
+    for claim in world.mounts[world.cluster.get("Pod", name).uid]:
+        world.cluster.delete(PVC, claim)
+    return f"someone deletes the PVCs of Pod/{name}"
+
+
+def invalidate_resource(world, random):
+    """The next run of the operator's driver submits the valid resource again."""
+    resources = [one for one in world.input.resources if world.cluster.get(one["kind"], one["metadata"]["name"])]
+    if not resources:
+        return None
+    one = random.choice(resources)
+    patch = {"replicas": -1} if "replicas" in one["spec"] else {"pravega": {"segmentStoreReplicas": -1}}
+    world.cluster.patch(one["kind"], one["metadata"]["name"], {"spec": patch})
+    return f"someone makes the {one['kind']} invalid"
+
+
 def fail_job(world, random):
     if not (jobs := [job for job in world.cluster.all("Job") if not is_finished(job) and not is_deleting(job) and job.uid not in world.foreign]):
         return fail_pod(world, random)
@@ -111,4 +157,5 @@ def add_foreign_object(world, random):
     return f"someone creates {kind}/{name} with similar labels"
 
 
+SERVER_FAULTS = (lose_node, lose_node, impair_servers, impair_servers, impair_servers, delete_claims, invalidate_resource)
 WEIGHTS = {fail_pod: 5, evict_pod: 1, fail_job: 2, kill: 3, revert: 3, scale: 5, reapply: 2, add_webhook: 1, add_foreign_object: 1}

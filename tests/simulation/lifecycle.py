@@ -1,4 +1,4 @@
-"""Extends a seed with foreign objects, a teardown and a recreation.
+"""Extends a seed with foreign objects and faults of the servers, and then with a second change, or a teardown and a recreation.
 
 All choices come from a separate random stream, so the seed keeps its change and its faults.
 """
@@ -12,12 +12,13 @@ import events
 import safety
 from cluster.objects import PVC, at, merged
 from cluster.resources import BK, PV, ZK
-from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, Change, Input, scale
+from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, SECOND_CHANGES, Change, Input, replace, scale, upgrade
 from simulation import converge, repair, world_of_seed
 from world import Event, KilledError
 
 FOREIGN_OBJECTS = (bystanders.add_copies, bystanders.add_copies, bystanders.add_claim, bystanders.add_namesake, bystanders.add_namesake)
 TEARDOWN_SHARE = 0.25
+SECOND_CHANGE_SHARE = 0.3
 
 
 class AbandonedError(Exception):
@@ -36,7 +37,12 @@ def limit_of_unfinished_change(world):
         return "deleting the resource leaves orphaned pods"
     if world.driver.name == "reconcile" and any(at(claim, "metadata", "ownerReferences") for claim in claims):
         return "deleting the resource deletes a new PVC"
-    added, bookies = (sum(claim.name.startswith(prefix) for claim in claims) for prefix in ("ledger-1-", "journal-"))
+    added, bookies, indexes = (sum(claim.name.startswith(prefix) for claim in claims) for prefix in ("ledger-1-", "journal-", "index-"))
+    has_retired = any(at(claim, "metadata", "annotations", "pravegagen.io/decommissioned") for claim in claims)
+    if has_retired and (bookies < indexes or "zones" in world.deployment.name):
+        return "a retired bookie still has PVCs"
+    if world.driver.name == "reconcile" and world.writes[-1:] == ["delete Job/bk-bookie-copies"] and "delete PersistentVolumeClaim" in str(world.writes):
+        return "the record still has the removed bookie"
     return "only some bookies have the new ledger volume" if 0 < added < bookies else None
 
 
@@ -134,12 +140,20 @@ def start_after_abandoned_change(world, change):
 
     Once an upgrade has begun, the previous settings need the new version.
     """
-    upgrade = {key: {"version": spec["version"]} for key, spec in change.patch.items() if "version" in spec}
-    for patch in (change.patch, {}, upgrade):
+    versions = {key: {"version": spec["version"]} for key, spec in change.patch.items() if "version" in spec}
+    for patch in (change.patch, {}, versions):
         world.input = Input(world.deployment, Change("start", merged(patch, retained_counts(world))))
         world.log(f"EVENT the user starts the cluster with {world.input.change.patch}")
         if world.driver.run(world).state != "rejected":
             return
+
+
+def replace_intact_bookie(world):
+    """The user mistakes a crash for the loss of a volume. Only the check Job saves the ledgers that have no other replica."""
+    world.change, world.input.replace = world.change + replace("bk-bookie-0"), ("bk-bookie-0",)
+    world.cluster.fail_pod("bk-bookie-0", 2500)
+    world.event_count += 1
+    world.log("EVENT Pod/bk-bookie-0 crashes, and the user requests its replacement")
 
 
 class Lifecycle:
@@ -161,12 +175,19 @@ class Lifecycle:
         world, result = self.world, None
         tears_down = self.random.random() < TEARDOWN_SHARE
         self.schedule((*FOREIGN_OBJECTS, bystanders.add_neighbor), (0, 1, 1, 2), world.change.writes)
+        if world.deployment.replication == 1 and self.random.random() < 0.3:
+            replace_intact_bookie(world)
+        self.schedule(events.SERVER_FAULTS, (0, 1, 1, 2), world.change.writes + 2)
         if tears_down and not world.change.replace:
             self.schedule((abandon,), (0, 1), world.change.writes)
         with contextlib.suppress(AbandonedError):
             result = converge(world)
+        if result == "done" and not tears_down and self.random.random() < SECOND_CHANGE_SHARE:
+            return self.change_again()
         if not tears_down or result not in ("done", None):
             return result
+        if world.deleted_claims:
+            return "known limit: a teardown completes the deletion of PVCs"
         self.end_faults()
         delete_data = self.random.random() < 0.5
         if not delete_data and result is None and (limit := limit_of_unfinished_change(world)):
@@ -185,6 +206,23 @@ class Lifecycle:
         elif not delete_data:
             start_after_abandoned_change(world, change)
         return self.recreate()
+
+    def change_again(self):
+        """Tries a downgrade, which must be rejected, and then changes the pods once more."""
+        world, key = self.world, self.random.choice(list(self.world.deployment.specs))
+        world.pending, world.memory, settled = [], {}, world.input.change.patch
+        repair(world)
+        world.old_input, world.installed = Input(world.deployment, Change("settled", settled)), dict(world.cluster.objects)
+        if key != ZK:
+            world.input = Input(world.deployment, Change("settled", settled) + upgrade(key, "4.17.1" if "image" in world.deployment.specs[key] else "0.11.0"))
+            world.log(f"EVENT the user tries to downgrade {key[1]}")
+            if (outcome := world.driver.run(world)).state != "rejected":
+                raise safety.ViolationError(1, f"the downgrade is {outcome.state}: {outcome.message}")
+        world.change = SECOND_CHANGES[key]
+        world.input = Input(world.deployment, Change("settled", settled) + world.change)
+        world.log(f"EVENT the user makes a second change: {world.change.name}")
+        self.schedule((*events.SERVER_FAULTS, events.fail_pod, events.kill, events.revert), (1, 2), world.change.writes)
+        return converge(world)
 
     def end_faults(self):
         world, cluster = self.world, self.world.cluster

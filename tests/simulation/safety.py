@@ -1,15 +1,31 @@
-"""Invariants 1 to 3, which judge one write against one state of the cluster. A state maps (kind, name) to an object."""
+"""Invariants 1 to 3 and 5, which judge one write against one state of the cluster. A state maps (kind, name) to an object."""
 
-from cluster.objects import PVC, Stored, at, is_deleting, is_ready, ordinal, pod_names, selects, server_of
+from cluster.bookkeeper import pod_of
+from cluster.objects import PVC, Stored, at, claims_of, is_deleting, is_ready, ordinal, pod_names, selects, server_of
+from cluster.resources import PV
 from cluster.workloads import is_parallel, next_pod_to_update
 from convergence import desired_pods
 
 VOLUMES = (PVC, "PersistentVolume")
+# A state has these additional entries, with the names of pods.
+SILENT, READ_ONLY = ("Servers", "silent"), ("Servers", "read-only")
 
 
 class ViolationError(AssertionError):
     def __init__(self, invariant, message):
         super().__init__(f"invariant {invariant}: {message}")
+
+
+def snapshot(cluster):
+    read_only = {name for name in cluster.impaired_pods if "bookie" in name}
+    lost = {pod.name for pod in cluster.all("Pod") if pod.uid in cluster.lost_pods} if cluster.lost_pods else set()
+    drained = cluster.bookkeeper.read_only and cluster.bookkeeper.read_only & cluster.bookkeeper.running()
+    return {**cluster.objects, SILENT: lost | (cluster.impaired_pods.keys() - read_only),
+            READ_ONLY: read_only | set(map(pod_of, drained))}
+
+
+def serves(state, name):
+    return is_ready(state.get(("Pod", name))) and name not in state[SILENT]
 
 
 def stopped_pods(world, state, old, new):
@@ -45,17 +61,20 @@ def excused_peers(world, stopped, down):
 
 def disruption(world, state, old, new):
     """Describes how a write exceeds a PodDisruptionBudget or costs the quorum, if it does."""
-    if not (pods := stopped_pods(world, state, old, new)):
+    if not (pods := [pod for pod in stopped_pods(world, state, old, new) if serves(state, pod.name)]):
         return None
     stopped = [pod.name for pod in pods]
     workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items()
                  if kind == "StatefulSet" and obj.uid not in world.foreign]
+    # A scale-down stops a drained bookie or a departing segment store, so only the readiness of the other pods counts for it.
+    is_removal = all(stopped[0] not in pod_names(one) for one in (*workloads, *([new] if new else ())))
     # The budgets of the installation apply, because a scale-down to one pod can remove a budget before it removes the pods.
     for budget in (obj["spec"] for (kind, _), obj in world.installed.items() if kind == "PodDisruptionBudget"):
         if selects(budget["selector"], pods[0]["metadata"]["labels"]):
             peers = [one for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"])]
-            down = [name for one in peers for name in pod_names(one) if not is_ready(state.get(("Pod", name)))]
-            if down and new and stopped[0] not in pod_names(new):
+            down = [name for one in peers for name in pod_names(one)
+                    if not (is_ready(state.get(("Pod", name))) if is_removal else serves(state, name))]
+            if down and (is_removal or stopped[0] in world.change.replace):
                 down = sorted(set(down) - excused_peers(world, stopped, down))
             if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
                 return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
@@ -63,7 +82,7 @@ def disruption(world, state, old, new):
         # A member whose pod and PVC were both created after the executor's last read had not joined at that time.
         members = {name for name in world.cluster.ensemble_of(stopped[0]).members
                    if ("Pod", name) in state or (PVC, f"data-{name}") in state or not world.cluster.get("Pod", name)}
-        serving = {name for name in members if is_ready(state.get(("Pod", name)))}
+        serving = {name for name in members if serves(state, name)}
         if len(members) >= 3 and 2 * len(serving) > len(members) >= 2 * len(serving - set(stopped)):
             return f"stopping {stopped[0]} costs the quorum of the members {sorted(map(ordinal, members))}"
     return None
@@ -75,6 +94,50 @@ def deletion_of_used_claim(world, state, old, new):
             if kind == "Pod" and old.name.endswith(f"-{name}") and name not in world.change.replace and state[kind, name].uid not in world.foreign:
                 return f"the write deletes {PVC}/{old.name} while its pod exists"
     return None
+
+
+def loss_of_deleted_claim(world, state, old, new):
+    for pod in stopped_pods(world, state, old, new):
+        deleted = [name for name in claims_of(pod) if (PVC, name) in state and is_deleting(state[PVC, name])]
+        if deleted and pod.name not in world.change.replace and (new is None or pod.name in pod_names(new)):
+            return f"stopping {pod.name} completes the deletion of {PVC}/{deleted[0]}"
+    return None
+
+
+def write_outage(world, state, stopped):
+    """Describes how the loss of these bookies leaves too few writable ones, if it does."""
+    bookies = [name for (kind, _), obj in state.items() if kind == "StatefulSet" and obj.uid not in world.foreign and server_of(obj) == "bookie"
+               for name in pod_names(obj)]
+    writable, needed = {name for name in bookies if serves(state, name)} - state[READ_ONLY], world.cluster.bookkeeper.ensemble_size
+    if len(writable) < needed or len(writable - stopped) >= needed or stopped & set(world.change.replace):
+        return None
+    if len(bookies) > needed:
+        return f"without {', '.join(sorted(stopped))}, fewer than {needed} bookies are writable"
+    # Without segment stores, a plan cannot know the ensemble size.
+    world.has_paused_writes |= PV in world.deployment.specs
+    return None
+
+
+def stop_of_writes(world, state, old, new):
+    """A drain Job has decided whether a departing bookie can be spared."""
+    stopped = {pod.name for pod in stopped_pods(world, state, old, new) if new is None or pod.name in pod_names(new)}
+    return write_outage(world, state, stopped) if stopped else None
+
+
+HARMS = ((1, loss_of_deleted_claim), (2, disruption), (5, stop_of_writes))
+
+
+def check_update(world, workload, pod):
+    """The executor is responsible for every pod that a rolling update of its own stops."""
+    if workload["kind"] == "StatefulSet" and world.own_rollouts.get(workload.name) == workload.revision and not world.teardown:
+        for invariant, harm in HARMS:
+            if message := harm(world, snapshot(world.cluster), pod, None):
+                raise ViolationError(invariant, f"in the rolling update of {workload.name}, {message}")
+
+
+def check_drain(world, name):
+    if message := write_outage(world, snapshot(world.cluster), {name}):
+        raise ViolationError(5, f"a Job makes a bookie read-only: {message}")
 
 
 def check_foreign_write(world, seen, old, new):
@@ -102,14 +165,14 @@ def check_write(world, seen, actual, old, new):
             return
         # A new StatefulSet adopts these pods, and removes those that exceed its replica count. The previous StatefulSet was already
         # removing those that exceeded its own count.
-        count = ordinal(orphans[-1].name) + 1
-        old = Stored(new, spec={**new["spec"], "replicas": min(count, world.deleted_counts.get(new["metadata"]["name"], count))})
+        count, previous = ordinal(orphans[-1].name) + 1, world.deleted_sets.get(new["metadata"]["name"])
+        old = Stored(new, spec={**new["spec"], "replicas": min(count, previous["spec"]["replicas"]) if previous else count})
     if old.uid in world.foreign:
         check_foreign_write(world, seen, old, new)
         return
     if world.teardown:
         check_teardown_write(world, old, new)
-    for invariant, harm in [(1, deletion_of_used_claim), *([] if world.teardown else [(2, disruption)])]:
+    for invariant, harm in [(1, deletion_of_used_claim), *(() if world.teardown else HARMS)]:
         if (message := harm(world, actual, old, new)) and harm(world, seen, old, new):
             raise ViolationError(invariant, message)
 

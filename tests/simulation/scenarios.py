@@ -14,6 +14,7 @@ class Deployment:
     config: tuple = ()  # Fields of the RenderConfig.
     nodes: int = 15
     replication: int = 2
+    ensemble_size: int = 3
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,7 +69,7 @@ LARGE_ZOOKEEPER = Deployment("5 ZooKeeper members", {ZK: {"replicas": 5}})
 UPSTREAM_ZOOKEEPER = Deployment("ZooKeeper in operator mode", {ZK: {"replicas": 5}}, ("mode=operator",))
 BOOKKEEPER = Deployment("bookies", {BK: APACHE_BOOKIES})
 UPSTREAM_BOOKKEEPER = Deployment("bookies in operator mode", {BK: BOOKIES}, ("mode=operator",))
-ONE_NODE = Deployment("2 bookies on one node", {BK: {**APACHE_BOOKIES, "replicas": 2}}, ("nodes=1",), nodes=1, replication=1)
+ONE_NODE = Deployment("2 bookies on one node", {BK: {**APACHE_BOOKIES, "replicas": 2}}, ("nodes=1",), nodes=1, replication=1, ensemble_size=1)
 ALL_KINDS = Deployment("all kinds of objects", merged(HARDENED.specs, {
     ZK: {"tls": {"secretName": "zk-tls"}},
     PV: {"externalAccess": {"enabled": True, "type": "NodePort"},
@@ -85,6 +86,9 @@ DEPLOYMENTS = (
 )
 
 CONFIGURE_ZOOKEEPER = Change("configure ZooKeeper", {ZK: {"config": {"tickTime": 3000}}}, writes=2)
+SECOND_CHANGES = {ZK: Change("configure ZooKeeper again", {ZK: {"config": {"tickTime": 2500}}}, writes=5),
+                  BK: Change("annotate the bookies", {BK: {"annotations": {"a": "b"}}}, writes=9),
+                  PV: Change("annotate the segment stores", {PV: {"pravega": {"segmentStorePodAnnotations": {"a": "b"}}}})}
 
 
 def scale(key, replicas, writes=4):

@@ -1,5 +1,6 @@
 """Builds the world of a seed, and acts as the user who runs an executor until it is done."""
 
+import dataclasses
 import itertools
 import random
 
@@ -8,7 +9,7 @@ import convergence
 import events
 import safety
 import scenarios
-from cluster.objects import PVC, has_condition
+from cluster.objects import PVC, has_condition, is_deleting
 from world import Event, KilledError, World
 
 
@@ -38,7 +39,7 @@ def repair(world):
     """Follows the advice of a blocked executor: resolves name conflicts, waits for crashed pods and deletes failed Jobs."""
     bystanders.remove_obstacles(world)
     cluster = world.cluster
-    cluster.seconds = max([cluster.seconds, *cluster.failed_pods.values()])
+    cluster.seconds = max([cluster.seconds, *cluster.recovery_times()])
     cluster.settle()
     for job in cluster.all("Job"):
         if has_condition(job, "Failed"):
@@ -46,6 +47,20 @@ def repair(world):
             cluster.delete("Job", job.name)
     safety.check_ledgers(cluster)
     world.idle_pauses = 0
+
+
+def replace_deleted_claims(world, outcome):
+    """Follows the hint of PVG1921, and returns whether it applies."""
+    name = world.deleted_claims
+    if not name or name in world.change.replace or name not in world.desired_pods():
+        return False
+    if name not in convergence.desired_pods(world) and "PVG1921" not in outcome.details:
+        return False
+    if not any(claim.name.endswith(f"-{name}") and is_deleting(claim) for claim in world.cluster.all(PVC)):
+        return False
+    world.log(f"the user requests the replacement of {name}")
+    world.change, world.input.replace = dataclasses.replace(world.change, replace=(name,)), (name,)
+    return True
 
 
 def converge(world):
@@ -60,9 +75,17 @@ def converge(world):
                 world.cluster.tick(world.random.choice((5, 100)))
             continue
         safety.check_ledgers(world.cluster)
+        if replace_deleted_claims(world, outcome):
+            repair(world)
+            continue
         if outcome.state == "done":
+            # The objects do not show the loss of a node at first.
+            if world.cluster.lost_pods:
+                repair(world)
+                continue
             if world.seen_events != world.event_count:
                 continue
+            convergence.finish_size_job(world)
             if problem := next(convergence.remaining_work(world), None):
                 raise safety.ViolationError(4, f"the executor is done, but {problem}")
             return "done"

@@ -9,6 +9,7 @@ from cluster import ApiError
 from cluster.kubectl import Kubectl
 from cluster.objects import PVC, has_condition, merged
 from cluster.resources import BK, PV, ZK, resource
+from scenario_case import ScenarioCase, crash
 from scenarios import (
     ALL_KINDS,
     BOOKKEEPER,
@@ -28,7 +29,7 @@ from scenarios import (
     upgrade,
     volume,
 )
-from simulation import converge, create_world, format_trace, world_of_seed
+from simulation import converge, format_trace, world_of_seed
 from world import Event
 
 pytestmark = pytest.mark.usefixtures("driver")
@@ -39,31 +40,8 @@ def scaling(name, replicas):
     return lambda world, _: events.scale_to(world, name, replicas)
 
 
-def crash(name):
-    return lambda world, _: world.cluster.fail_pod(name, 400) or f"Pod/{name} crashes"
-
-
-class Scenarios:
+class Scenarios(ScenarioCase):
     """The scenarios that all executors share."""
-
-    def start(self, deployment, change, *pending):
-        self.world = create_world(self.driver, deployment, change, *pending)
-        self.cluster = self.world.cluster
-
-    def finish(self):
-        try:
-            self.assertEqual((converge(self.world), self.world.pending), ("done", []))
-        except AssertionError as error:
-            error.add_note(format_trace(self.world))
-            raise
-
-    def assert_blocked(self, pattern):
-        outcome = self.driver.run(self.world)
-        self.assertEqual(outcome.state, "blocked", format_trace(self.world))
-        self.assertRegex(outcome.message, pattern)
-
-    def writes(self, text):
-        return [line for line in self.world.writes if text in line]
 
     def test_terminating_pod_delays_a_rollout(self):
         self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
@@ -310,8 +288,7 @@ class NextTest(ClientScenarios, unittest.TestCase):
         for seed in (110, 141, 270, 283, 285, 362, 402, 544, 756, 900, 1069, 1140, 1295, 1381, 1422, 1459, 1488, 1609, 1669,
                      2843, 3112, 4656, 4657, 4813, 4851, 4868, 4998, 5582, 5968, 6129, 7890, 7913, 8325, 8998, 9507, 9580, 9763):
             with self.subTest(seed):
-                expected = "someone stopped the only bookies that store a ledger" if seed == 5968 else "done"
-                self.assertEqual(converge(world_of_seed(self.driver if seed % 8 else self.executors["reconcile"], seed)), expected)
+                self.assertEqual(converge(world_of_seed(self.driver if seed % 8 else self.executors["reconcile"], seed)), "done")
 
     def test_unknown_operation_in_the_progress_is_not_skipped(self):
         def rename_operation(world, _):

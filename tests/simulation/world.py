@@ -45,7 +45,7 @@ def describe(request, old, new):
 
 def is_record(request):
     annotations = request["verb"] == "patch" and isinstance(request["body"], dict) and at(request["body"], "metadata", "annotations")
-    return bool(annotations) and all(key.startswith("pravegagen.io/record") for key in annotations)
+    return bool(annotations) and all(key.startswith(("pravegagen.io/record", "pravegagen.io/stopping")) for key in annotations)
 
 
 class World:
@@ -66,14 +66,19 @@ class World:
         self.obstacles = []  # The foreign objects that may block an executor.
         self.zookeeper_users = []  # The objects of other clusters that use our ZooKeeper.
         self.teardown = None  # During a teardown, "keep data" or "delete data".
-        self.deleted_counts = {}  # The replica count of each StatefulSet when the executor deleted it.
+        self.deleted_sets = {}  # The state of each StatefulSet when the executor deleted it.
         self.has_webhook = self.must_kill = False
         self.event_count = self.steps = self.idle_pauses = 0
         self.memory = {}  # The progress that the executor loses when it is killed.
         self.known_reads = []
         self.environment = {}  # Additional variables for `apply` and scripts.
+        self.own_rollouts = {}  # The revision of each StatefulSet whose rolling update the executor has started.
+        self.has_paused_writes = False  # A step has stopped writes because the cluster has no spare server.
+        self.deleted_claims = None  # The pod whose PVCs someone has deleted.
         self.start_reading()
         cluster.log = lambda line: self.log(f"  {line}")
+        cluster.before_update = lambda workload, pod: safety.check_update(self, workload, pod)
+        cluster.before_drain = lambda name: safety.check_drain(self, name)
 
     def __getattr__(self, name):
         return getattr(self.cluster, name)
@@ -83,7 +88,12 @@ class World:
 
     def start_reading(self):
         """The executor is responsible for everything that happened before the first read after its latest write or pause."""
-        self.seen, self.seen_events, self.is_reading = dict(self.cluster.objects), self.event_count, True
+        self.seen, self.seen_events, self.is_reading = safety.snapshot(self.cluster), self.event_count, True
+
+    def check_announcement(self, is_announced):
+        if self.has_paused_writes and not is_announced:
+            raise safety.ViolationError(5, "a stage pauses writes, but its plan does not say so")
+        self.has_paused_writes = False
 
     def desired_pods(self):
         return {name for workload in self.cluster.all("StatefulSet") for name in pod_names(workload)}
@@ -130,7 +140,7 @@ class World:
     def pause(self, seconds=0):
         self.count_step()
         # An idle cluster changes only when a pod recovers, so the clock skips ahead.
-        recovery = min(self.cluster.failed_pods.values(), default=float("inf")) - self.cluster.seconds
+        recovery = min(self.cluster.recovery_times(), default=float("inf")) - self.cluster.seconds
         self.cluster.seconds += max(int(seconds), min(recovery, 130 * self.idle_pauses ** 2, 1200))
         self.idle_pauses = 0 if self.run_controllers(1 if self.pace == "slow" else 20, 5) else self.idle_pauses + 1
         if self.idle_pauses > 12:
@@ -148,7 +158,7 @@ class World:
         if not self.is_reading:
             self.start_reading()
         answer = self.cluster.read(request)
-        if "dryRun" not in request:
+        if not request.keys() & {"dryRun", "query"}:
             self.seen.pop((request["kind"], request.get("name")), None)
             self.seen.update({(obj["kind"], obj.name): obj for obj in answer.get("items", [answer]) if "metadata" in obj})
         return answer
@@ -164,7 +174,7 @@ class World:
         if self.event_count != events:
             self.run_controllers(self.random.randrange(3), 1)
         key = request["object"]["kind"], request["object"]["name"]
-        actual, old = dict(self.cluster.objects), self.cluster.get(*key)
+        actual, old = safety.snapshot(self.cluster), self.cluster.get(*key)
         self.is_reading = False
         try:
             result = self.cluster.write(request)
@@ -175,11 +185,15 @@ class World:
         if self.cluster.get(*key) is old and request["verb"] != "exec":
             return result
         new = None if request["verb"] == "delete" and request["propagationPolicy"] != "Orphan" else result
+        if is_record(request) and key[0] == "Pod":
+            return result
         self.writes.append(describe(request, old, new))
         self.log(self.writes[-1])
         safety.check_write(self, self.seen, actual, old, new)
+        if new and key[0] == "StatefulSet" and at(old or self.deleted_sets.get(key[1]), "spec", "template") != new["spec"]["template"]:
+            self.own_rollouts[key[1]] = new.revision
         if request["verb"] == "delete" and key[0] == "StatefulSet":
-            self.deleted_counts[key[1]] = old["spec"]["replicas"]
+            self.deleted_sets[key[1]] = old
         # The executor knows the result of its own write.
         self.seen.pop(key, None)
         self.seen.update({key: self.cluster.objects[key]} if key in self.cluster.objects else {})

@@ -29,7 +29,7 @@ class Loop:
     Loop continues from the live objects. Use a Loop from one thread at a time. Timeouts use the system clock, unless you pass ``now``.
 
     :param read: Gets or lists objects from the API server, never from a cache. It returns the response as JSON text or as a mapping.
-        If the request has ``dryRun``, it sends that manifest as a server-side dry run instead.
+        If the request has ``dryRun``, it sends that manifest as a server-side dry run instead. For a ``query``, see ``Read.query``.
     :param write: Performs one write, and raises an exception if the write fails. Deleting a missing object is not a failure.
     """
 

@@ -286,6 +286,16 @@ class Read(Record):
     name: Optional[str]
     labelSelector: Optional[str]
     dryRun: Optional[dict[str, Any]]  #: A manifest to validate. Send it as a server-side apply with force=true, dryRun=All and fieldManager=pravegagen.
+    query: Optional[Query]  #: A query to the named pod. Answer with {"output": TEXT}, or with a Status after a failure or about 20 seconds.
+
+
+class Query(Record):
+    """A query to the named pod. Answer with {"output": TEXT}, or with a Status after a failure or about 20 seconds."""
+
+    container: str
+    command: Optional[list[str]]  #: Run this command, which changes nothing, and return its standard output. Without it, return the log.
+    sinceSeconds: Optional[int]  #: The period of the log.
+    contains: Optional[list[str]]  #: Return only the lines of the log that contain one of these texts.
 
 
 class Write(Record):
@@ -394,6 +404,10 @@ class Preconditions(Record):
     absentClaim: Optional[str]  #: Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up.
     owned: Optional[bool]  #: Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop.
     unbound: Optional[bool]  #: Stop if the PVC of the action has spec.volumeName, because it can then contain data.
+    held: Optional[bool]  #: Stop unless the StatefulSet of the action has the update strategy OnDelete.
+    intactClaims: Optional[bool]  #: Stop instead of deleting a pod that has a bound PVC with a deletionTimestamp.
+    healthyServers: Optional[bool]  #: Before a ready pod stops, wait until the other servers of its component serve and no ledger is under-replicated (day-two.md).
+    ensembleSize: Optional[int]  #: Before a writable bookie stops, wait until this many other bookies, or all of them, are writable.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
     dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
     unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.

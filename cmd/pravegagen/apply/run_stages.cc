@@ -66,6 +66,7 @@ class TaskRunner {
       return false;
     }
     session_.display().print_output(reply.errors);
+    if (!outcome.detail.empty() && !std::exchange(has_warned_, true)) session_.display().print_output(outcome.detail + "\n");
     if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
     failures_ = 0;
     const pvg::Value stored = parse_json(std::move(reply.output));
@@ -98,6 +99,7 @@ class TaskRunner {
   pvg::execution::KnownContent& known_;
   pvg::execution::RevertDetector& reverts_;
   int failures_ = 0;
+  bool has_warned_ = false;
   std::string detail_;
   Session::Clock::time_point changed_at_;
   Session::Clock::time_point unobstructed_at_;

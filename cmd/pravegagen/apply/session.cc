@@ -7,6 +7,7 @@
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "io/data_health.h"
 #include "io/platform.h"
 #include "value/reader.h"
 
@@ -101,6 +102,8 @@ std::string Session::run(std::string_view namespace_, const Words& words, std::s
   if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
   return std::move(reply.output);
 }
+
+Session::Reply Session::query(std::string_view namespace_, Words words) { return call(namespace_, std::move(words), {}, kQueryLimit); }
 
 std::vector<pvg::Value> Session::get(std::string_view namespace_, Words words) {
   words.insert(words.begin(), "get");

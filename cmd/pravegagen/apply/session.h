@@ -62,6 +62,8 @@ class Session {
   [[nodiscard]] Reply retry(std::string_view namespace_, const Words& words, std::string_view input = {});
   // Like retry(), but returns the output, and throws Stopped if the command fails.
   std::string run(std::string_view namespace_, const Words& words, std::string_view input = {});
+  // Runs kubectl once, with the time limit of a query to a server.
+  [[nodiscard]] Reply query(std::string_view namespace_, Words words);
   // Runs `kubectl get WORD...` and returns the objects that exist.
   [[nodiscard]] std::vector<pvg::Value> get(std::string_view namespace_, Words words);
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "apply/update.h"
+#include "io/data_health.h"
 #include "io/old_state.h"
 #include "program/metadata.h"
 #include "text/trim.h"
@@ -42,12 +43,23 @@ std::vector<Value> Transport::events(const std::string& namespace_, const std::s
   return out;
 }
 
+pvg::health::Reply Transport::query(const std::string& namespace_, const pvg::health::Query& query) {
+  const Session::Reply reply = session_.query(namespace_, query_words(query));
+  return query_reply(query, reply.failure, reply.output, reply.errors);
+}
+
 Session::Reply Transport::send(const std::vector<Write>& writes) {
-  const Write& write = writes.front();
+  if (writes.front().verb == Write::Verb::apply) return apply(writes);
+  Session::Reply reply;
+  for (auto write = writes.begin(); write != writes.end() && !reply.failure; ++write) reply = send_one(*write);
+  return reply;
+}
+
+Session::Reply Transport::send_one(const Write& write) {
   const ObjectRef object = reference_of(write.live);
   Session::Reply reply;
   switch (write.verb) {
-    case Write::Verb::apply: return apply(writes);
+    case Write::Verb::apply: return apply({write});
     case Write::Verb::update: return update_object(session_, write);
     case Write::Verb::patch:
       return session_.send(

@@ -20,6 +20,7 @@ class Transport final : public pvg::execution::Cluster {
   std::vector<pvg::Value> get(const std::vector<pvg::ObjectRef>& objects) override;
   std::vector<pvg::Value> list(const pvg::ObjectRef& kind, const pvg::Value& labels) override;
   std::optional<std::string> dry_run(const std::string& namespace_, const pvg::Value& manifest) override;
+  pvg::health::Reply query(const std::string& namespace_, const pvg::health::Query& query) override;
   // Returns no Events if the user may not list them.
   std::vector<pvg::Value> events(const std::string& namespace_, const std::string& field_selector);
 
@@ -28,6 +29,7 @@ class Transport final : public pvg::execution::Cluster {
   [[nodiscard]] Session::Reply send(const std::vector<pvg::execution::Write>& writes);
 
  private:
+  Session::Reply send_one(const pvg::execution::Write& write);
   Session::Reply apply(const std::vector<pvg::execution::Write>& writes);
   Session::Reply remove(const pvg::ObjectRef& object, pvg::Value options);
   Session::Reply exec(const pvg::ObjectRef& pod, const pvg::Value& request);

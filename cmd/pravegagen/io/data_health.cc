@@ -8,74 +8,34 @@
 #include <utility>
 #include <vector>
 
-#include "text/trim.h"
+#include "io/kubectl.h"
+#include "status/server_report.h"
+#include "value/json_writer.h"
 
 namespace cli {
 
 namespace {
 
-// Prints one line for each response body. It runs inside the pod, because NetworkPolicies close the port to other clients.
-constexpr const char* kQueryBookie = R"(for path in 'bookie/list_bookies?type=ro' autorecovery/list_under_replicated_ledger; do
-  exec 3<>"/dev/tcp/localhost/${BK_httpServerPort:-8080}" || exit
-  printf 'GET /api/v1/%s HTTP/1.0\r\n\r\n' "$path" >&3
-  sed '1,/^\r$/d' <&3 | tr -d '\n'
-  echo
-done)";
-
 // Prints only these settings, because the other JVM options can contain passwords.
 constexpr const char* kQuerySegmentStore = R"(echo "WAIT_FOR=$WAIT_FOR"
 printf '%s\n' $JAVA_TOOL_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
 
-// Returns the first line of kubectl's error message, or an empty string on success.
-std::string query(const Connection& connection, std::vector<std::string> words, const std::string& namespace_, std::string& output) {
-  using Clock = std::chrono::steady_clock;
-  const Clock::time_point end = Clock::now() + std::chrono::seconds(20);
-  std::string errors;
-  const Failure failure = connection.run(
-      namespace_,
-      {std::move(words), [&](std::string_view bytes) { output += bytes; }, [&](std::string_view bytes) { errors += bytes; }, {}, end});
-  if (!failure) return {};
-  if (Clock::now() >= end) return "no response after 20 seconds";
-  errors.resize(std::min(errors.size(), errors.find('\n')));
-  return errors.empty() ? "kubectl failed" : errors;
-}
-
-// Adds the answers of one bookie to the document. Returns the problem, or an empty string on success.
-std::string query_bookie(const Connection& connection, const std::string& pod, const std::string& namespace_, nlohmann::json& health) {
+pvg::health::Reply run_query(const Connection& connection, const std::string& namespace_, std::vector<std::string> words,
+                             const pvg::health::Query& query) {
   std::string output;
-  std::string error = query(connection, {"exec", pod, "-c", "bookie", "--", "bash", "-c", kQueryBookie}, namespace_, output);
-  if (!error.empty()) return error;
-  const std::size_t line_end = std::min(output.size(), output.find('\n'));
-  const nlohmann::json bookies = nlohmann::json::parse(output.substr(0, line_end), nullptr, false);
-  const std::string second = output.substr(std::min(output.size(), line_end + 1));
-  // BookKeeper uses the status 404 both for an empty list and for an error, so only this text identifies the empty list.
-  const nlohmann::json ledgers =
-      second.starts_with("No under replicated ledgers found") ? nlohmann::json::array() : nlohmann::json::parse(second, nullptr, false);
-  if (!bookies.is_object() || !ledgers.is_array()) return "unexpected response from the HTTP server of the bookie";
-  health["readOnlyBookies"] = nlohmann::json::array();
-  for (const auto& bookie : bookies.items()) health["readOnlyBookies"].push_back(bookie.key());
-  health["underReplicatedLedgers"] = ledgers.size();
-  return {};
+  std::string errors;
+  const Failure failure = connection.run(namespace_, {std::move(words),
+                                                      [&](std::string_view bytes) { output += bytes; },
+                                                      [&](std::string_view bytes) { errors += bytes; },
+                                                      {},
+                                                      std::chrono::steady_clock::now() + kQueryLimit});
+  return query_reply(query, failure, std::move(output), errors);
 }
 
-nlohmann::json bookie_health(const Connection& connection, const nlohmann::json& cluster) {
-  constexpr std::size_t kMostAttempts = 2;
-  const std::string namespace_ = cluster.at("namespace");
-  nlohmann::json health = {{"apiVersion", "pravegagen.io/v1alpha1"},
-                           {"kind", "BookieHealth"},
-                           {"metadata", {{"name", cluster.at("name")}, {"namespace", namespace_}}},
-                           {"error", "no bookie is ready"}};
-  const nlohmann::json& pods = cluster.at("status").at("members").at("ready");
-  for (std::size_t i = 0; i < std::min(pods.size(), kMostAttempts); ++i) {
-    const std::string pod = pods.at(i);
-    const std::string error = query_bookie(connection, pod, namespace_, health);
-    if (error.empty()) {
-      health.erase("error");
-      break;
-    }
-    health["error"] = "kubectl exec " + pod + ": " + error;
-  }
-  return health;
+// A failure is ignored, because these answers only add detail to a finding.
+std::string read_detail(const Connection& connection, const std::string& namespace_, std::vector<std::string> words) {
+  const pvg::health::Query unfiltered{{}, {}, words};
+  return run_query(connection, namespace_, std::move(words), unfiltered).output;
 }
 
 // Collects a document of the kind ServerHealth for each pod that can explain a problem. status/server_report.h reads them.
@@ -91,32 +51,32 @@ class ServerReports {
     }
   }
 
-  // The ID of a bookie starts with the name of its pod.
-  void add_read_only_bookies(const nlohmann::json& ids) {
+  // Returns the states of the ready pods whose name does not have the prefix.
+  [[nodiscard]] pvg::health::Health ask(pvg::Component component, const std::string& other_prefix) const {
+    std::vector<pvg::health::Server> servers;
     for (const std::string pod : members_.at("ready")) {
-      const auto is_its_id = [&](const std::string& id) { return id.starts_with(pod + "-") || id.starts_with(pod + "."); };
-      if (reports_.size() < kMostPods && std::any_of(ids.begin(), ids.end(), is_its_id)) add_disk_usage(pod, "bookie");
+      if (!pod.starts_with(other_prefix)) servers.push_back({pod});
+    }
+    return ask_servers(component, std::move(servers),
+                       [&](const pvg::health::Query& query) { return run_query(connection_, namespace_, query_words(query), query); });
+  }
+
+  void add_read_only_bookies(const pvg::health::Health& health) {
+    for (const pvg::health::Server& bookie : health.servers) {
+      if (reports_.size() < kMostPods && bookie.state == pvg::health::State::read_only) add_disk_usage(bookie.pod, "bookie");
     }
   }
 
-  void add_segment_stores(const std::string& cluster, const std::string& readiness) {
+  void add_segment_stores(const std::string& other_prefix, const std::string& readiness) {
     const std::string container = "pravega-segmentstore";
     for (const std::string pod : members_.at(readiness)) {
-      if (pod.starts_with(cluster + "-pravega-controller-")) continue;
+      if (pod.starts_with(other_prefix)) continue;
       if (reports_.empty()) {
         add_disk_usage(pod, container);
         read(pod, "settings", {"exec", pod, "-c", container, "--", "sh", "-c", kQuerySegmentStore});
       }
-      // The segment store tries to start a missing container every 10 seconds, so this period contains three attempts.
-      std::string log;
-      const std::string error = query(connection_, {"logs", pod, "-c", container, "--since=35s"}, namespace_, log);
-      if (readiness == "ready") report(pod)["error"] = error;
-      std::string lines;
-      for (const std::string_view line : pvg::split(log, '\n')) {
-        if (std::min(line.find("ZKSegmentContainerMonitor"), line.find("CacheFullException")) != std::string_view::npos)
-          lines.append(line).append("\n");
-      }
-      report(pod)["log"] = lines;
+      const pvg::health::Query log{pod, container};
+      if (readiness == "unready") report(pod)["log"] = run_query(connection_, namespace_, query_words(log), log).output;
     }
   }
 
@@ -131,11 +91,8 @@ class ServerReports {
     return reports_.emplace(pod, empty).first->second;
   }
 
-  // A failure is ignored, because these answers only add detail to a finding.
   void read(const std::string& pod, const char* key, std::vector<std::string> words) {
-    std::string output;
-    query(connection_, std::move(words), namespace_, output);
-    report(pod)[key] = output;
+    report(pod)[key] = read_detail(connection_, namespace_, std::move(words));
   }
 
   void add_disk_usage(const std::string& pod, const std::string& container) {
@@ -149,6 +106,21 @@ class ServerReports {
 };
 
 }  // namespace
+
+std::vector<std::string> query_words(const pvg::health::Query& query) {
+  std::vector<std::string> words = {query.command.empty() ? "logs" : "exec", query.pod, "-c", std::string(query.container)};
+  words.push_back(query.command.empty() ? "--since=" + std::to_string(pvg::health::kLogSeconds) + "s" : "--");
+  words.insert(words.end(), query.command.begin(), query.command.end());
+  return words;
+}
+
+pvg::health::Reply query_reply(const pvg::health::Query& query, const Failure& failure, std::string output, std::string_view errors) {
+  if (!failure) return {query.command.empty() ? pvg::health::relevant_lines(output) : std::move(output)};
+  const std::string_view first = errors.substr(0, errors.find('\n'));
+  return {std::move(output), *failure == kKubectlTimedOut ? "no response after 20 seconds"
+                             : first.empty()              ? "kubectl failed"
+                                                          : std::string(first)};
+}
 
 void read_data_health(const Connection& connection, std::string_view status, const ReadStream& read) {
   const auto read_all = [&](const std::string& stream, const std::string& text) {
@@ -172,22 +144,23 @@ void read_data_health(const Connection& connection, std::string_view status, con
       read_all("servers", document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
     };
     ServerReports reports(connection, cluster);
-    if (cluster.at("kind") == "BookkeeperCluster") {
-      const nlohmann::json health = bookie_health(connection, cluster);
-      read_json(health);
-      reports.add_crash_logs("bookie");
-      reports.add_read_only_bookies(health.value("readOnlyBookies", nlohmann::json::array()));
-    } else if (cluster.at("kind") == "ZookeeperCluster") {
-      reports.add_crash_logs("zookeeper");
+    const pvg::ClusterName name{cluster.at("kind"), cluster.at("namespace"), cluster.at("name")};
+    const std::string controllers = name.name + "-pravega-controller-";
+    const pvg::Component component = pvg::queried_component(name);
+    const pvg::health::Health health = reports.ask(component, controllers);
+    for (const pvg::Value& document : health_documents(name, health)) read_all("servers", compact_json(document));
+    if (component == pvg::Component::segment_store) {
+      for (const char* readiness : {"ready", "unready"}) reports.add_segment_stores(controllers, readiness);
     } else {
-      for (const char* readiness : {"ready", "unready"}) reports.add_segment_stores(cluster.at("name"), readiness);
+      reports.add_crash_logs(component == pvg::Component::bookie ? "bookie" : "zookeeper");
+      reports.add_read_only_bookies(health);
     }
     for (const auto& entry : reports.by_pod()) read_json(entry.second);
   }
   for (const auto& [namespace_, selector] : event_queries) {
-    std::string events;
-    const std::string error = query(connection, {"get", "events", "--field-selector=" + selector, "-o", "json"}, namespace_, events);
-    if (error.empty()) read_all("events", events);
+    const std::vector<std::string> words = {"get", "events", "--field-selector=" + selector, "-o", "json"};
+    const pvg::health::Reply events = run_query(connection, namespace_, words, {{}, {}, words});
+    if (events.error.empty()) read_all("events", events.output);
   }
 }
 

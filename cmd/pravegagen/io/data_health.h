@@ -2,13 +2,24 @@
 // that explain a missing volume or pod.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "health/servers.h"
 #include "io/connection.h"
 
 namespace cli {
+
+// kubectl hangs if the node of the pod is lost.
+inline constexpr std::chrono::seconds kQueryLimit(20);
+
+// These functions convert a query to the arguments of kubectl, and its result to a reply.
+[[nodiscard]] std::vector<std::string> query_words(const pvg::health::Query& query);
+[[nodiscard]] pvg::health::Reply query_reply(const pvg::health::Query& query, const Failure& failure, std::string output,
+                                             std::string_view errors);
 
 // Receives the next bytes of a named stream of objects. Empty bytes end the stream.
 using ReadStream = std::function<void(const std::string& stream, std::string_view bytes)>;

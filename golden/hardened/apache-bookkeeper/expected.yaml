@@ -991,6 +991,8 @@ spec:
             path: bookie.truststore.passwd
           secretName: bk-tls
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1

@@ -378,6 +378,8 @@ spec:
       - emptyDir: {}
         name: heap-dumps
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

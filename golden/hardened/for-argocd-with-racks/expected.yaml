@@ -1220,6 +1220,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1512,6 +1514,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1804,6 +1808,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -2103,6 +2109,8 @@ spec:
         persistentVolumeClaim:
           claimName: pv-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

@@ -1117,6 +1117,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1409,6 +1411,8 @@ spec:
         persistentVolumeClaim:
           claimName: pv-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

@@ -1122,6 +1122,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1424,6 +1426,8 @@ spec:
         persistentVolumeClaim:
           claimName: pv-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1
@@ -1752,6 +1756,15 @@ spec:
       labels:
         namespace: streams
         severity: warning
+    - alert: ZookeeperRestarting
+      annotations:
+        description: The server's container has restarted {{ $value }} times in an hour. Run `pravegagen status` to see why it last exited.
+        summary: "{{ $labels.pod }} restarts repeatedly"
+      expr: max by (pod) (changes(kube_pod_container_status_restarts_total{namespace="streams",pod=~"zk-[0-9]+",container="zookeeper"}[1h])) >= 3
+      for: 1m
+      labels:
+        namespace: streams
+        severity: warning
     - alert: ZookeeperDrainBlocked
       annotations:
         description: "PodDisruptionBudget zk (maxUnavailable: 1) has allowed no evictions for an hour. Nodes that run its ready pods cannot be drained. Check whether some of its pods are unavailable."
@@ -1933,6 +1946,15 @@ spec:
         summary: "{{ $labels.pod }} is near its memory limit"
       expr: max by (pod) (container_memory_rss{namespace="streams",pod=~"bk-bookie-[0-9]+",container="bookie"}) > 3865470480
       for: 10m
+      labels:
+        namespace: streams
+        severity: warning
+    - alert: BookieRestarting
+      annotations:
+        description: The server's container has restarted {{ $value }} times in an hour. Run `pravegagen status` to see why it last exited.
+        summary: "{{ $labels.pod }} restarts repeatedly"
+      expr: max by (pod) (changes(kube_pod_container_status_restarts_total{namespace="streams",pod=~"bk-bookie-[0-9]+",container="bookie"}[1h])) >= 3
+      for: 1m
       labels:
         namespace: streams
         severity: warning
@@ -2134,6 +2156,15 @@ spec:
       labels:
         namespace: streams
         severity: warning
+    - alert: SegmentStoreRestarting
+      annotations:
+        description: The server's container has restarted {{ $value }} times in an hour. Run `pravegagen status` to see why it last exited.
+        summary: "{{ $labels.pod }} restarts repeatedly"
+      expr: max by (pod) (changes(kube_pod_container_status_restarts_total{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",container="pravega-segmentstore"}[1h])) >= 3
+      for: 1m
+      labels:
+        namespace: streams
+        severity: warning
     - alert: SegmentStoreDrainBlocked
       annotations:
         description: "PodDisruptionBudget pv-segmentstore (maxUnavailable: 1) has allowed no evictions for an hour. Nodes that run its ready pods cannot be drained. Check whether some of its pods are unavailable."
@@ -2195,6 +2226,15 @@ spec:
         summary: "{{ $labels.pod }} is near its memory limit"
       expr: max by (pod) (container_memory_rss{namespace="streams",pod=~"pv-pravega-controller-[a-z0-9]+-[a-z0-9]{5}",container="pravega-controller"}) > 966367620
       for: 10m
+      labels:
+        namespace: streams
+        severity: warning
+    - alert: ControllerRestarting
+      annotations:
+        description: The server's container has restarted {{ $value }} times in an hour. Run `pravegagen status` to see why it last exited.
+        summary: "{{ $labels.pod }} restarts repeatedly"
+      expr: max by (pod) (changes(kube_pod_container_status_restarts_total{namespace="streams",pod=~"pv-pravega-controller-[a-z0-9]+-[a-z0-9]{5}",container="pravega-controller"}[1h])) >= 3
+      for: 1m
       labels:
         namespace: streams
         severity: warning

@@ -1516,6 +1516,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1822,6 +1824,8 @@ spec:
         persistentVolumeClaim:
           claimName: pv-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

@@ -1116,6 +1116,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1406,6 +1408,8 @@ spec:
         persistentVolumeClaim:
           claimName: pv-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

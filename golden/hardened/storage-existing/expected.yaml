@@ -1088,6 +1088,8 @@ spec:
           sizeLimit: 1Gi
         name: logs
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1378,6 +1380,8 @@ spec:
         persistentVolumeClaim:
           claimName: tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

@@ -700,6 +700,8 @@ spec:
         persistentVolumeClaim:
           claimName: one-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1
@@ -958,6 +960,8 @@ spec:
         persistentVolumeClaim:
           claimName: several-tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

@@ -1060,6 +1060,8 @@ spec:
             path: truststore.jks
           secretName: zk-tls
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1

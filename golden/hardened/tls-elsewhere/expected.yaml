@@ -1271,6 +1271,8 @@ spec:
             path: truststore.jks
           secretName: zk-tls
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
@@ -1581,6 +1583,8 @@ spec:
         persistentVolumeClaim:
           claimName: tier2
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
 ---
 apiVersion: apps/v1

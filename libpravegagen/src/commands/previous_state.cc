@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "health/live_query.h"
+#include "health/live_state.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "plan/bookie_heirs.h"
 #include "plan/live_claims.h"
-#include "plan/live_query.h"
-#include "plan/live_state.h"
 #include "plan/owners.h"
 #include "plan/restart.h"
 

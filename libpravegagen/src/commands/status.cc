@@ -38,22 +38,6 @@ Run compiled_as_running(const std::vector<Source>& sources, CompileOptions optio
   return compiled(sources, options, diagnostics);
 }
 
-std::vector<ExpectedWorkload> workloads_of(const Run& run) {
-  std::map<const Document*, std::size_t> pravega;
-  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) pravega.emplace(run.program.pravega[i].document, i);
-  std::vector<ExpectedWorkload> out;
-  for (const ComparedObject& object : compared_objects(run.graph)) {
-    if (object.node->role != Role::workload) continue;
-    out.push_back(
-        {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
-    const auto index = pravega.find(object.node->origin);
-    if (object.node->component != Component::segment_store || index == pravega.end()) continue;
-    if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;
-    out.back().ensemble_size = run.model.pravega[index->second].segment_store.ledgers.ensemble;
-  }
-  return out;
-}
-
 // The place is told in the message: the text that it is in is gone when somebody asks for it.
 void report(const LiveStream& stream, const TextPart& part, const Diagnostic& found, Diagnostics& diagnostics) {
   Diagnostic problem = found;
@@ -83,11 +67,7 @@ void take(Document document, ObservedObjects& objects, Diagnostics& diagnostics)
         if (involved != objects.end()) observe_event(object.tree, involved->second);
       }
     }
-    if (object.kind == "ServerHealth" && api_group(object.api_version) == "pravegagen.io") {
-      const auto pod = objects.find(object_key({"v1", "Pod", object.namespace_, object.name, nullptr, {}}));
-      if (pod != objects.end()) observe_server_report(object.tree, pod->second);
-      continue;
-    }
+    if (observe_answer(object, objects)) continue;
     std::optional<ObservedObject> observed = observed_object(object);
     if (!observed) continue;
     const std::string key = object_key(object);
@@ -149,6 +129,22 @@ std::string spoken_names(const std::vector<ClusterStatus>& clusters) {
 }
 
 }  // namespace
+
+std::vector<ExpectedWorkload> workloads_of(const Run& run) {
+  std::map<const Document*, std::size_t> pravega;
+  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) pravega.emplace(run.program.pravega[i].document, i);
+  std::vector<ExpectedWorkload> out;
+  for (const ComparedObject& object : compared_objects(run.graph)) {
+    if (object.node->role != Role::workload) continue;
+    out.push_back(
+        {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
+    const auto index = pravega.find(object.node->origin);
+    if (object.node->component != Component::segment_store || index == pravega.end()) continue;
+    if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;
+    out.back().ensemble_size = run.model.pravega[index->second].segment_store.ledgers.ensemble;
+  }
+  return out;
+}
 
 Watched watch(const std::vector<Source>& sources, const CompileOptions& options, Diagnostics& diagnostics) {
   Watched out;

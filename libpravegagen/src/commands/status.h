@@ -28,6 +28,8 @@ struct Watched {
   Diagnostics diagnostics;  // of the streams
 };
 
+[[nodiscard]] std::vector<ExpectedWorkload> workloads_of(const Run& run);
+
 // Only the clusters of the sources are looked at; without sources all that turn up. Diagnostics of the sources are the
 // result's.
 [[nodiscard]] Watched watch(const std::vector<Source>& sources, const CompileOptions& options, Diagnostics& diagnostics);

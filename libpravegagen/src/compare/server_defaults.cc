@@ -129,7 +129,7 @@ void fill_rolling(Value& spec, std::string_view field, std::string_view first, V
   Value& rolling = *strategy.find("rollingUpdate");
   if (!rolling.is_map()) return;
   set_missing(rolling, first, std::move(first_value));
-  if (!second.empty()) set_missing(rolling, second, std::move(second_value));
+  set_missing(rolling, second, std::move(second_value));
 }
 
 // GenerateScaleUpRules and GenerateScaleDownRules of pkg/apis/autoscaling/v2/defaults.go: only where something is said of them.
@@ -186,7 +186,7 @@ void fill_dependent(Value& map, std::string_view type) {
   if (type == "ServicePort" && map.find("port") != nullptr) set_missing(map, "targetPort", *map.find("port"));
   if (type == "DeploymentSpec") fill_rolling(map, "strategy", "maxSurge", "25%", "maxUnavailable", "25%");
   if (type == "StatefulSetSpec") {
-    fill_rolling(map, "updateStrategy", "partition", std::int32_t{0}, {}, Value());
+    fill_rolling(map, "updateStrategy", "partition", std::int32_t{0}, "maxUnavailable", std::int32_t{1});
     set_missing(map, "persistentVolumeClaimRetentionPolicy", Value(Value::Map()));
     Value& retention = *map.find("persistentVolumeClaimRetentionPolicy");
     if (retention.is_map()) set_missing(retention, "whenDeleted", "Retain");

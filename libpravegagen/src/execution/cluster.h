@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "health/servers.h"
 #include "operations/operation.h"
 
 namespace pvg::execution {
@@ -20,6 +21,7 @@ class Cluster {
   [[nodiscard]] virtual std::vector<Value> list(const ObjectRef& kind, const Value& labels) = 0;
   // Returns why the API server rejects the manifest, or an empty string if it accepts it. Returns nothing if there is no answer yet.
   [[nodiscard]] virtual std::optional<std::string> dry_run(const std::string& namespace_, const Value& manifest) = 0;
+  [[nodiscard]] virtual health::Reply query(const std::string& namespace_, const health::Query& query) = 0;
 
   // Returns a null value if the object does not exist, or if the reference has a different UID.
   [[nodiscard]] Value find(const ObjectRef& object);
@@ -54,11 +56,12 @@ enum class Verdict : std::uint8_t {
 
 struct Outcome {
   Verdict verdict = Verdict::finished;
-  std::string detail = {};  // The reason for any verdict other than `finished` and `write`.
-  std::vector<Write> writes = {};
+  std::string detail = {};          // The reason for the verdict. A write has one only if a check was impossible.
+  std::vector<Write> writes = {};   // A write may be sent only if the previous ones have succeeded.
   bool repeats = false;             // The action is not complete after its writes.
   bool is_working = false;          // The awaited Job has a running pod.
   bool awaits_missing_pod = false;  // Policy::accepts_missing_pods would end this wait.
+  bool awaits_server = false;       // All pods are ready, and only the state of their servers delays the action.
   std::int64_t idle_seconds = 0;    // The time since the wait last made progress.
 };
 

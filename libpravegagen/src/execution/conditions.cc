@@ -106,6 +106,8 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
     }
   }
   if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);
+  if (required.is_held && !updates_on_delete(object))
+    return {Verdict::outdated, "Another program has changed the update strategy of " + action.object.title()};
   if (!required.absent_claim.empty() && !cluster.find({"v1", "PersistentVolumeClaim", namespace_, required.absent_claim}).is_null()) {
     return {Verdict::outdated, "PersistentVolumeClaim/" + required.absent_claim + " was created after the plan"};
   }

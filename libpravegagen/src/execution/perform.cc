@@ -9,6 +9,7 @@
 #include "compare/server_defaults.h"
 #include "compare/workload_change.h"
 #include "execution/conditions.h"
+#include "execution/pod_stop.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -24,10 +25,6 @@ Outcome writing(Write request, bool repeats = false) {
   Outcome out{.verdict = Verdict::write, .repeats = repeats};
   out.writes.push_back(std::move(request));
   return out;
-}
-
-Write deletion(const Value& live, std::string_view propagation = "Background") {
-  return {Write::Verb::remove, live, Value::map({{"propagationPolicy", propagation}})};
 }
 
 Outcome foreign_object(const ObjectRef& object) { return {Verdict::outdated, object.title() + " belongs to another application"}; }
@@ -71,6 +68,11 @@ class ActionRun {
   Outcome operator()(const op::Change& one) {
     if (!read()) return missing_object(target_);
     const Value& manifest = one.manifests.objects.front();
+    // A server-side apply cannot remove this default of the API server, and OnDelete does not permit it.
+    if (updates_on_delete(manifest) && !at(object_, {"spec", "updateStrategy", "rollingUpdate", "maxUnavailable"}).is_null()) {
+      const Value strategy = Value::map({{"rollingUpdate", Value()}});
+      return guarded(writing(patch(Value::map({{"spec", Value::map({{"updateStrategy", strategy}})}})), true));
+    }
     Write request{Write::Verb::update, object_, manifest, one.manifests.field_manager, difference_of(object_, manifest)};
     if (!request.difference.is_null()) return guarded(writing(std::move(request)));
     return policy_.updates_unchanged ? writing(std::move(request)) : Outcome();
@@ -127,7 +129,7 @@ class ActionRun {
     if (Outcome out = read_pods(); !is_met(out)) return out;
     while (cursor_.next_ordinal < std::ssize(pods_)) {
       const Value& pod = pods_[static_cast<std::size_t>(cursor_.next_ordinal++)];
-      if (is_unready(pod) && !has_latest_revision(pod, object_)) return writing(deletion(pod), true);
+      if (is_unready(pod) && !has_latest_revision(pod, object_)) return stop_pod(action_, pod, cluster_);
     }
     return {};
   }
@@ -193,9 +195,11 @@ class ActionRun {
     return action_.preconditions.is_owned && !live.is_null() && !has_our_marks(live);
   }
 
+  Outcome check() { return is_foreign(object_) ? foreign_object(target_) : check_preconditions(action_, object_, cluster_, policy_); }
+
   Outcome guarded(Outcome intended) {
-    if (is_foreign(object_)) return foreign_object(target_);
-    Outcome unmet = check_preconditions(action_, object_, cluster_, policy_);
+    Outcome unmet = check();
+    if (is_met(unmet)) unmet = check_servers(action_, cursor_, cluster_, policy_);
     return is_met(unmet) ? std::move(intended) : std::move(unmet);
   }
 
@@ -254,9 +258,15 @@ class ActionRun {
 
     // An old pod that is down goes first, unless the new revision seems to be broken too. In ascending order, the pods get new PVCs, and
     // the controller creates no pod before the lower ones have theirs.
-    const auto broken = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) && is_unready(pod); });
+    // An ordered controller recreates a pod only while all lower ones are ready.
+    const bool is_ordered = at(object_, "spec").text_at("podManagementPolicy") != "Parallel";
+    const auto broken = std::ranges::find_if(pods_, [&](const Value& pod) {
+      const auto lower = pods_.begin() + (&pod - pods_.data()) + 1;
+      return is_old(pod) && is_unready(pod) && (!is_ordered || std::all_of(lower, pods_.end(), is_pod_ready));
+    });
     const bool doubts_revision = std::ranges::any_of(pods_, [&](const Value& pod) { return !is_old(pod) && is_unready(pod); });
-    if (broken != pods_.end() && (kind == Replacement::restart || (!ascends && !doubts_revision))) return writing(deletion(*broken), true);
+    if (broken != pods_.end() && (kind == Replacement::restart || (!ascends && !doubts_revision)))
+      return stop_pod(action_, *broken, cluster_);
 
     const auto down = std::ranges::find_if_not(pods_, is_pod_ready);
     const bool is_available = integer_at(object_, {"status", "availableReplicas"}) >= std::ssize(pods_);
@@ -266,9 +276,20 @@ class ActionRun {
     const auto next = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) || !is_pod_ready(pod); });
     if (next == pods_.end()) return {};
     if (!is_old(*next)) return await(next);
-    Outcome out = writing(deletion(*next), true);
-    // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
-    if (is_pod_ready(*next)) out = guarded(down == pods_.end() || (ascends && policy_.accepts_missing_pods) ? std::move(out) : await(down));
+    const auto stop_next = [&] {
+      if (!is_pod_ready(*next)) return ascends || !is_ordered ? stop_pod(action_, *next, cluster_) : await(down);
+      if (Outcome unmet = check(); !is_met(unmet)) return unmet;
+      // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
+      if (down != pods_.end() && !(ascends && policy_.accepts_missing_pods)) return await(down);
+      if (is_ordered && integer_at(object_, {"status", "replicas"}) > std::ssize(pods_))
+        return Outcome{Verdict::wait, "A scale-down has not finished"};
+      ReadyPodStop stop{.pods = pods_, .candidates = {}, .is_in_order = ascends};
+      for (const Value& pod : pods_) {
+        if (is_old(pod)) stop.candidates.emplace_back(metadata_text(pod, "name"));
+      }
+      return stop_ready_pod(action_, std::move(stop), cursor_, cluster_, policy_);
+    };
+    Outcome out = stop_next();
     if (out.verdict == Verdict::write) cursor_.next_ordinal = next - pods_.begin() + 1;
     out.awaits_missing_pod = out.awaits_missing_pod || ascends;
     return out;

@@ -9,6 +9,7 @@ namespace pvg::execution {
 
 struct Cursor {
   std::int64_t next_ordinal = 0;  // An action that ascends has handled the pods below this ordinal.
+  bool has_answers = false;       // The servers have answered a query of this action.
   bool skips_stage = false;       // SkipIfGone sets it.
 };
 

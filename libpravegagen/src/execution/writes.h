@@ -20,6 +20,10 @@ namespace pvg {
 // Returns a digest of the fields that a manifest determines, other than annotations.
 [[nodiscard]] std::string content_digest(const Value& live);
 
+[[nodiscard]] inline execution::Write deletion(const Value& live, std::string_view propagation = "Background") {
+  return {execution::Write::Verb::remove, live, Value::map({{"propagationPolicy", propagation}})};
+}
+
 // An update becomes a merge patch.
 [[nodiscard]] Value request_value(const execution::Write& write);
 [[nodiscard]] Value patch_write(const Value& live, Value patch, bool is_exclusive = false);

@@ -97,9 +97,11 @@ constexpr DeltaRow kRows[] = {
      "explicitly retains the PVCs of bookies and ZooKeeper members when their StatefulSet is scaled down or deleted",
      "scaling to zero must not lose data, especially the stream metadata in ZooKeeper", kTried, "0.1"},
     {"D20", "StatefulSet", "spec/updateStrategy|spec/podManagementPolicy",
-     "uses the RollingUpdate strategy for all StatefulSets, and Parallel pod management for bookies and segment stores",
+     "uses the RollingUpdate strategy for all StatefulSets, and Parallel pod management with a partition of 0 for bookies and segment "
+     "stores",
      "no operator is present to restart the pods of an OnDelete StatefulSet, and with Parallel a broken revision does not block the next "
-     "rollout, except on Kubernetes 1.35.0 to 1.35.3, where you must delete the broken pod",
+     "rollout, except on Kubernetes 1.35.0 to 1.35.3, where you must delete the broken pod; without the partition, Kubernetes 1.37 can "
+     "delete one pod indefinitely",
      kTried, "0.1"},
     {"D21", "StatefulSet", "spec/serviceName", "sets the serviceName of the segment stores' StatefulSet to their headless Service",
      "pravega-operator sets it to a Service that does not exist", kReports, "0.1"},

@@ -219,6 +219,7 @@ struct WorkloadModel {
   ImageModel image;
   std::string update_strategy;  // of a StatefulSet
   std::string pod_management_policy;
+  // Without a partition, Kubernetes 1.37 recreates an unready pod of a Parallel StatefulSet with the old revision, and deletes it again.
   std::optional<std::int32_t> partition;
   std::optional<std::int32_t> min_ready_seconds;  // A rollout waits this long after each pod becomes ready.
   std::string claims_when_deleted;                // empty: the API server's default

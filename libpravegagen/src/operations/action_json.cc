@@ -86,6 +86,8 @@ class ActionFields {
     nested("drainedPod", one.drained_pod);
     nested("unfinishedUpgrade", one.unfinished_upgrade);
     field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run).flag("owned", one.is_owned);
+    flag("held", one.is_held).flag("intactClaims", one.keeps_claims).flag("healthyServers", one.asks_servers);
+    field("ensembleSize", one.ensemble_size);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

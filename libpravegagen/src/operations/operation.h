@@ -44,7 +44,9 @@ inline constexpr std::string_view kResizingAnnotation = "pravegagen.io/resizing"
 
 // This annotation of a PVC records the version, the replica count and the immutable settings of the servers that use it.
 inline constexpr std::string_view kRecordAnnotation = "pravegagen.io/record";
-// This value of the option `accept` lets a rollout start while pods are down.
+// A StatefulSet has this annotation while a plan has set its update strategy to OnDelete, in order to replace the pods itself.
+inline constexpr std::string_view kHeldAnnotation = "pravegagen.io/held";
+// This value of the option `accept` lets a rollout start while pods are down, and skips the queries to the servers.
 inline constexpr std::string_view kAcceptMissingPods = "missing-pods";
 
 namespace op {
@@ -157,6 +159,10 @@ struct Preconditions {
   // The object must have our marks (compare/ownership.h), unless its manifest has none. Otherwise, the plan is outdated, but the deletion
   // of an object without pods is merely skipped.
   bool is_owned = false;
+  bool is_held = false;                            // The plan is outdated unless the StatefulSet has the update strategy OnDelete.
+  bool keeps_claims = false;                       // The plan is outdated if a pod that it would stop has a PVC that is being deleted.
+  bool asks_servers = false;                       // A ready pod stops only if the servers can spare it (health/servers.h).
+  std::optional<std::int64_t> ensemble_size = {};  // The number of bookies that must remain writable.
 };
 
 struct Action {

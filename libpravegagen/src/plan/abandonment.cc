@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "health/server_settings.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -10,7 +11,6 @@
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/replacement.h"
-#include "plan/server_settings.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -84,7 +84,8 @@ class Abandonment {
     // A stopped bookie can have replicas that the checks of a rollout or of a removal wait for, so it starts first.
     const bool has_retired = restorable < examined;
     std::int64_t count = pods;
-    if (has_retired || !drained.empty() || !input_.replace.empty() || (pods > 0 && changes_template(wanted)))
+    const bool runs = pods > 0 || std::ranges::any_of(peers_of(wanted), [](const ReadyPods& peer) { return peer.replicas > 0; });
+    if (has_retired || !drained.empty() || !input_.replace.empty() || (runs && changes_template(wanted)))
       count = std::max(pods, std::min(restorable, with_claims));
     for (std::int64_t i = count; i < restorable && !input_.replace.empty(); ++i) {
       if (is_replaced({set, i}, input_)) count = i + 1;

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "plan/live_state.h"
+#include "health/live_state.h"
 #include "plan/rollout.h"
 
 namespace pvg {

@@ -5,8 +5,8 @@
 
 #include "compare/live_objects.h"
 #include "compare/object_difference.h"
+#include "health/live_state.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 

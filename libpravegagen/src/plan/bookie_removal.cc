@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "graph/images.h"
+#include "health/server_settings.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
-#include "plan/server_settings.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/version.h"
 

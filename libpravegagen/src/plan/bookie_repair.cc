@@ -24,23 +24,31 @@ bool is_repairable(const Change& change) {
          at(change.before->tree, {"metadata", "labels"}).text_at("app.kubernetes.io/managed-by") == "pravegagen";
 }
 
+bool cannot_start(const Value& pod) {
+  return std::ranges::any_of(items(at(pod, {"status", "containerStatuses"})), [](const Value& container) {
+    const std::string_view reason = at(container, {"state", "waiting"}).text_at("reason");
+    return !reason.empty() && reason != "ContainerCreating" && reason != "PodInitializing";
+  });
+}
+
 bool needs_repair(const Change& change, const LiveState& live) {
   const ComparedObject* set = is_repairable(change) ? live.find(*change.before) : nullptr;
-  const bool is_held = is_held_for_repair(change);
-  if (set == nullptr || (!is_held && !changes_field(*change.difference, "spec.template"))) return false;
+  const bool is_on_hold = is_held(change);
+  const bool has_fix = changes_field(*change.difference, "spec.template");
+  if (set == nullptr || (!is_on_hold && !has_fix)) return false;
+  const bool has_two_revisions = at(set->tree, {"status", "currentRevision"}) != at(set->tree, {"status", "updateRevision"});
   bool follows_ready_pod = false;
   for (std::int64_t i = replicas_of(*set).value_or(1) - 1; i >= 0; --i) {
     const ServerPod server{*set, i};
     follows_ready_pod = follows_ready_pod || server.is_ready(live);
     if (server.is_ready(live)) continue;
-    if (is_held) return true;
     const ComparedObject* pod = server.live_pod(live);
     if (pod == nullptr) continue;
-    // A rolling update starts at the highest ordinal. It replaces a pod that the previous update broke first only if no higher pod is
-    // ready.
+    // The check before a rollout tolerates the pods that the previous one broke. With RollingUpdate, no higher pod may be ready.
     const bool is_updated = has_latest_revision(pod->tree, set->tree) && live.is_between_revisions(*set);
-    if (is_updated && follows_ready_pod) return true;
-    if (is_updated || change.after->node->component != Component::bookie) continue;
+    if (is_updated && has_fix && (is_on_hold ? !has_two_revisions : follows_ready_pod)) return true;
+    if (is_on_hold && !is_updated && (has_fix || !has_latest_revision(pod->tree, set->tree)) && cannot_start(pod->tree)) return true;
+    if (is_updated || (change.after->node->component != Component::bookie && !is_on_hold)) continue;
     for (const Value& container : items(at(pod->tree, {"status", "containerStatuses"}))) {
       const Value& restarts = at(container, "restartCount");
       if (restarts.kind() == Kind::integer && restarts.integer() > 0) return true;
@@ -50,8 +58,6 @@ bool needs_repair(const Change& change, const LiveState& live) {
 }
 
 }  // namespace
-
-bool is_held_for_repair(const Change& workload) { return is_repairable(workload) && updates_on_delete(workload.before->tree); }
 
 bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& stage) {
   bool repairs = false;
@@ -63,7 +69,7 @@ bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& sta
     const std::int64_t replicas = what.replicas_before.value_or(1);
     grow_claims(set, what, stage);
     if (what.pods) {
-      Value held = set.tree;
+      Value held = held_copy(set).tree;
       Value& spec = *held.find("spec");
       spec.set("replicas", replicas);
       spec.set("updateStrategy", Value::map({{"type", "OnDelete"}}));

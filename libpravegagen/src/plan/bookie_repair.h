@@ -7,9 +7,6 @@
 
 namespace pvg {
 
-// Whether an earlier repair has updated the pod template, and the rolling update of the other bookies is still to come.
-[[nodiscard]] bool is_held_for_repair(const Change& workload);
-
 // Adds the repair of the group's StatefulSets to the stage. Returns false if no bookie needs it.
 bool add_bookie_repair(const Group& group, const RolloutState& state, Stage& stage);
 

@@ -1,8 +1,8 @@
 // Ties the stages of a plan to the objects that a cluster has, so that the first of them goes on where an earlier plan was left.
 #pragma once
 
+#include "health/live_state.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 

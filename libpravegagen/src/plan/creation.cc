@@ -27,7 +27,6 @@ bool runs_template(const ComparedObject* pod, const Value& pod_template) {
          (image(pod->tree) == image(pod_template) && annotation_text(pod->tree, kChecksum) == annotation_text(pod_template, kChecksum));
 }
 
-// With OnDelete, the plan replaces the outdated pods itself. An ordered controller already waits for all other pods.
 void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState& state, Stage& stage) {
   const std::int64_t wanted = replicas_of(workload).value_or(pods);
   const bool adds_claims =
@@ -40,8 +39,7 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
   ComparedObject set = workload;
   const std::int64_t count = is_ordered(set) ? wanted : adds_claims ? pods : std::max(pods, wanted);
   set.tree.find("spec")->set("replicas", count);
-  ComparedObject held = set;
-  if (rolls_in_parallel(set.tree)) held.tree.find("spec")->set("updateStrategy", Value::map({{"type", "OnDelete"}}));
+  const ComparedObject held = held_copy(set);
   stage.actions.push_back(steps::apply({&held}));
   if (adds_claims) stage.gates.push_back(steps::replace_pods(held, count, steps::PodOrder::first_first));
   add_gate(held, true, count, stage);

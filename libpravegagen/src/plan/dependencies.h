@@ -4,8 +4,8 @@
 #include <string>
 
 #include "compare/object_difference.h"
+#include "health/live_state.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <string>
 
+#include "health/server_settings.h"
 #include "model/scripts.h"
 #include "model/zookeeper_ports.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/creation.h"
 #include "plan/server_jobs.h"
-#include "plan/server_settings.h"
 #include "text/trim.h"
 
 namespace pvg {

@@ -11,6 +11,7 @@
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/workload_steps.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -51,6 +52,25 @@ std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutSta
     if (const std::int64_t replicas = current_replicas(peer, state); replicas > 0) out.push_back({peer.name, replicas, true, true});
   }
   return out;
+}
+
+ComparedObject held_copy(ComparedObject workload) {
+  const bool has_partition = integer_at(workload.tree, {"spec", "updateStrategy", "rollingUpdate", "partition"}) > 0;
+  if (workload.kind != "StatefulSet" || updates_on_delete(workload.tree) || has_partition) return workload;
+  workload.tree.find("spec")->set("updateStrategy", Value::map({{"type", "OnDelete"}}));
+  set_metadata_entry(workload.tree, "annotations", kHeldAnnotation, "true");
+  return workload;
+}
+
+bool is_held(const Change& workload) {
+  return workload.before != nullptr && updates_on_delete(workload.before->tree) && !updates_on_delete(workload.after->tree);
+}
+
+void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, Stage& stage) {
+  Action& release = stage.gates.emplace_back(change_from(set, from));
+  release.preconditions.is_held = true;
+  if (replicas_of(set) == from) release.what = "Restore the update strategy of " + title_of(set);
+  add_gate(set, true, replicas_of(set), stage);
 }
 
 void protect_deleted_claims(const ComparedObject& set, RolloutState& state) {
@@ -101,8 +121,8 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
     if (!problem.empty()) stage.notes.push_back("This stage waits for " + title_of(peer) + ": " + problem + ".");
     await(pods);
   }
-  // Bookies that never started cannot replicate anything, and the Job would have their image.
-  if (set.node->component == Component::bookie && !state.live.is_between_revisions(set) && !state.live.never_ran(set)) {
+  // Bookies that are stopped or never started cannot replicate anything, and the Job would have their image.
+  if (set.node->component == Component::bookie && replicas != 0 && !state.live.is_between_revisions(set) && !state.live.never_ran(set)) {
     await_replication(client, first);
     delete_replication_job(client, stage.actions);
   }

@@ -26,6 +26,16 @@ void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stag
 void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, RolloutState& state,
                   Stage& stage);
 
+// The controller of a StatefulSet checks only the readiness of some pods. A plan therefore sets the update strategy OnDelete, replaces the
+// pods itself, and then restores the strategy. If the plan is interrupted, any apply of the manifest restores it too.
+//
+// Returns the workload with that strategy. A Deployment, and a StatefulSet with a partition, are returned unchanged.
+[[nodiscard]] ComparedObject held_copy(ComparedObject workload);
+// Whether an interrupted plan has updated the pod template, and has not restored the strategy.
+[[nodiscard]] bool is_held(const Change& workload);
+// Restores the strategy of a StatefulSet that has `from` replicas, and waits for its controller.
+void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, Stage& stage);
+
 // Blocks a plan that stops pods of this StatefulSet while one of them keeps a deleted PVC alive. --replace handles the PVCs of its own pod.
 void protect_deleted_claims(const ComparedObject& set, RolloutState& state);
 

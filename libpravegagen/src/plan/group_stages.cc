@@ -4,7 +4,6 @@
 #include <optional>
 #include <utility>
 
-#include "catalog/bookie_directories.h"
 #include "change/findings.h"
 #include "compare/fixed_fields.h"
 #include "compare/object_shapes.h"
@@ -18,6 +17,7 @@
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/ledger_directories.h"
 #include "plan/live_claims.h"
 #include "plan/placement_order.h"
 #include "plan/restart.h"
@@ -31,18 +31,9 @@ namespace pvg {
 
 namespace {
 
-bool is_bookie_config(const ComparedObject& object) {
-  return object.kind == "ConfigMap" && object.node->component == Component::bookie && object.node->role == Role::config_map;
-}
-
 bool names_apache_bookkeeper(const std::string& image) {
   const ImageName name = parse_image(image);
   return is_apache_bookkeeper(name.repository, name.tag);
-}
-
-std::string_view ledger_directories(const ComparedObject& config) {
-  const Value* directories = member_at(config.tree, "data.BK_ledgerDirectories");
-  return directories == nullptr ? kLedgerDirectories.default_path : std::string_view(directories->string());
 }
 
 // Whether the server keeps a field of it that is another one now.
@@ -103,8 +94,8 @@ class GroupPlanner {
       state_.out.stages.push_back(std::move(first));
       return;
     }
-    const bool expands = has_more_directories(group) || continues_expansion(group, state_);
-    if (expands) allow_expansion(group, first);
+    const bool expands = adds_ledger_directories(group, state_) || continues_expansion(group, state_);
+    if (expands) allow_expansion(group, state_, first);
     Stage empty;
     empty.component = first.component;
     has_repair_ = add_bookie_repair(group, state_, first);
@@ -115,7 +106,7 @@ class GroupPlanner {
       std::vector<Action>& gates = state_.out.stages.back().gates;
       gates.insert(gates.end(), {*resized_, gates.back()});
     }
-    if (expands) forbid_expansion(group);
+    if (expands) forbid_expansion(group, state_);
   }
 
   void add_left_claims(const ComparedObject& ensemble, std::int64_t members) {
@@ -212,7 +203,7 @@ class GroupPlanner {
       return;
     }
     WorkloadChange what = workload_change(*change.difference, *change.before, *change.after);
-    what.pods = what.pods || is_held_for_repair(change);
+    what.pods = what.pods || is_held(change);
     if (const ComparedObject* live = what.recreate ? state_.live.find(*change.after) : nullptr)
       note_foreign_fields(*live, *change.after, what, stage);
     // An ordered StatefulSet can recreate its first pod with the revision that never started. A new one does not know that revision.
@@ -248,7 +239,7 @@ class GroupPlanner {
     // Servers whose number counts go back as they came: by a plan of their own.
     const bool is_resized = what.scales() && (group.component == Component::zookeeper || group.component == Component::bookie);
     const bool is_other_bookkeeper = names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
-    const bool has_way_back = !has_repair_ && !is_held_for_repair(change) && !what.recreate && !is_resized && !is_other_bookkeeper;
+    const bool has_way_back = !has_repair_ && !is_held(change) && !what.recreate && !is_resized && !is_other_bookkeeper;
     if (is_other_bookkeeper) {
       stage.notes.push_back(
           "This stage cannot be rolled back: the previous image cannot start a bookie that has run with the new image. If a bookie does "
@@ -274,11 +265,13 @@ class GroupPlanner {
     const bool grows_later = what.scales() && !what.shrinks() &&
                              (!what.new_claims.empty() || finishes_claims || repels_new_pods(*change.before, after, state_.live));
     const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
-    change_workload(after, what, what.replicas_before, replicas, stage.actions);
-    if (finishes_claims && replicas) stage.gates.push_back(steps::replace_pods(after, *replicas, steps::PodOrder::first_first));
-    if (what.recreate && after.kind == "StatefulSet") add_gate_of_new_set(after, what, replicas, stage);
-    add_gate(after, what.updates_itself, replicas, stage);
+    const bool holds = roll_out(after, what, what.replicas_before, replicas, finishes_claims, stage);
     if (what.shrinks() && !is_stepwise) wait_for_fewer(after, what, stage);
+    if (what.shrinks() && holds && group.component == Component::zookeeper) {
+      // A removed member that has not left the ensemble still counts for the quorum, so the Job removes it before another member stops.
+      store_size(after, state_, stage.gates);
+      std::ranges::rotate(stage.gates, std::ranges::find_if(stage.gates, &Action::is<op::ReplacePods>) + 1);
+    }
     if (!what.new_claims.empty() || finishes_claims) protect_deleted_claims(after, state_);
     if (what.pods) {
       see_others(group, change, what.shrinks() ? replicas : what.replicas_before, stage);
@@ -287,15 +280,17 @@ class GroupPlanner {
     }
     for (const ReadyPods& peer : finishes_claims && !what.pods ? awaited_peers(after, state_) : std::vector<ReadyPods>())
       require_ready(after, peer, stage);
-    if (grows_later) {
+    if (holds) {
+      release_hold(with_count(after, grows_later ? what.replicas_after : replicas), replicas, stage);
+    } else if (grows_later) {
       stage.gates.push_back(change_from(after, replicas));
       add_gate(after, what.updates_itself, what.replicas_after, stage);
     }
     if (has_way_back) {
       Stage back;
       back.actions = std::move(stage.rollback);
-      change_workload(*change.before, what, grows_later ? what.replicas_after : replicas, what.replicas_before, back.actions);
-      add_gate(after, what.updates_itself, what.replicas_before, back);
+      if (roll_out(*change.before, what, grows_later ? what.replicas_after : replicas, what.replicas_before, false, back))
+        release_hold(*change.before, what.replicas_before, back);
       stage.rollback = std::move(back.actions);
       describe_rollback(stage.rollback);
       stage.rollback.insert(stage.rollback.end(), back.gates.begin(), back.gates.end());
@@ -309,6 +304,29 @@ class GroupPlanner {
       if (has_way_back) state_.upgrades.push_back(state_.out.stages.size());
     }
     state_.out.stages.push_back(std::move(stage));
+  }
+
+  // Writes the workload and replaces its pods. Returns whether the stage must release the hold.
+  bool roll_out(const ComparedObject& workload, const WorkloadChange& what, std::optional<std::int64_t> from,
+                std::optional<std::int64_t> replicas, bool finishes_claims, Stage& stage) {
+    const ComparedObject written = what.pods ? held_copy(workload) : workload;
+    const bool holds = updates_on_delete(written.tree) && !updates_on_delete(workload.tree);
+    change_workload(written, what, from, replicas, stage.actions);
+    const std::size_t first = stage.gates.size();
+    const bool updates_itself = !updates_on_delete(written.tree);
+    if (replicas && (finishes_claims || !what.new_claims.empty())) {
+      stage.gates.push_back(steps::replace_pods(written, *replicas, steps::PodOrder::first_first));
+    } else if (replicas && what.recreate && what.pods && updates_itself && workload.kind == "StatefulSet") {
+      stage.gates.push_back(steps::all_updated(written, *replicas));  // The rollout of a new StatefulSet seems complete at first.
+    }
+    add_gate(written, updates_itself, replicas || updates_itself ? replicas : autoscaled_count(workload), stage);
+    for (std::size_t i = first; i < stage.gates.size(); ++i) stage.gates[i].preconditions.is_held = holds;
+    return holds;
+  }
+
+  static ComparedObject with_count(ComparedObject workload, std::optional<std::int64_t> replicas) {
+    if (replicas) workload.tree.find("spec")->set("replicas", *replicas);
+    return workload;
   }
 
   void note_clients(const ClientEffect& effect, Stage& stage) const {
@@ -362,7 +380,7 @@ class GroupPlanner {
   // A workload that is created without a replica count gets one pod. Without the live count, only the autoscaler's maximum stops no pod.
   [[nodiscard]] std::optional<std::int64_t> autoscaled_count(const ComparedObject& workload) const {
     if (const ComparedObject* live = state_.live.find(workload); live != nullptr && replicas_of(*live)) return replicas_of(*live);
-    for (const ComparedObject* object : state_.made_of.at(workload.node->origin)) {
+    for (const ComparedObject* object : state_.made_of.at(state_.after.find(workload)->node->origin)) {
       if (at(object->tree, {"spec", "scaleTargetRef"}).text_at("name") == workload.name)
         return integer_at(object->tree, {"spec", "maxReplicas"});
     }
@@ -378,36 +396,6 @@ class GroupPlanner {
     });
   }
 
-  // A plain apply can have updated the ConfigMap already, so the volumes count too.
-  [[nodiscard]] bool has_more_directories(const Group& group) const {
-    const auto adds_volume = [&](const Change& change) { return adds_ledger_volume(change.before, *change.after, state_.live); };
-    return (group.component == Component::bookie && std::ranges::any_of(group.workloads, adds_volume)) ||
-           std::any_of(group.supports.begin(), group.supports.end(), [&](const Change& change) {
-             return change.before != nullptr && is_bookie_config(*change.after) &&
-                    ledger_directories(*change.before) != ledger_directories(*change.after);
-           });
-  }
-
-  // A bookie that finds a directory more than its cookie knows does not start, unless it is told that this is meant. Its pods read
-  // the ConfigMap when they start, so the setting can go again when all have; what they run with stays in the template's checksum.
-  void allow_expansion(const Group& group, Stage& stage) {
-    const ComparedObject* config = first_of(group, is_bookie_config);
-    if (config == nullptr) return;
-    stage.notes.push_back(
-        "BK_allowStorageExpansion is enabled temporarily, so that the bookies accept their new ledger directories when they restart.");
-    const auto update = std::ranges::find_if(stage.actions, [&](const Action& one) { return one.object.title() == title_of(*config); });
-    (update == stage.actions.end() ? stage.actions.emplace_back() : *update) =
-        steps::change(*config, with(*config, "data.BK_allowStorageExpansion", "true"));
-  }
-  void forbid_expansion(const Group& group) {
-    const ComparedObject* config = first_of(group, is_bookie_config);
-    if (config == nullptr) return;
-    Stage stage;
-    stage.title = "Remove the temporary BK_allowStorageExpansion setting from " + group_title(group.component, *group.origin);
-    stage.component = component_text(Component::bookie);
-    stage.actions = {steps::change(*config, config->tree)};
-    state_.out.stages.push_back(std::move(stage));
-  }
   // Among all that the resource of the group becomes.
   [[nodiscard]] const ComparedObject* first_of(const Group& group, bool (*is_meant)(const ComparedObject&)) const {
     const auto& objects = state_.made_of.at(group.origin);
@@ -460,15 +448,6 @@ bool changes_field(const ObjectDifference& difference, std::string_view top) {
 
 std::string group_title(Component component, const Document& origin) {
   return concat({"the ", component_title(component), " of \"", metadata_text(origin.root, "name"), "\""});
-}
-
-bool continues_expansion(const Group& group, const RolloutState& state) {
-  const auto allows = [](const ComparedObject* config) {
-    return config != nullptr && at(config->tree, "data").text_at("BK_allowStorageExpansion") == "true";
-  };
-  return std::ranges::any_of(group.supports, [&](const Change& change) {
-    return is_bookie_config(*change.after) && allows(state.live.find(*change.after)) && !allows(change.after);
-  });
 }
 
 void add_group(const Group& group, RolloutState& state) { GroupPlanner(state).add_group(group); }

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "health/live_state.h"
 #include "operations/stages.h"
 #include "plan/bookie_removal.h"
 #include "plan/dependencies.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 
@@ -66,9 +66,6 @@ struct RolloutState {
 [[nodiscard]] bool changes_field(const ObjectDifference& difference, std::string_view top);
 
 [[nodiscard]] std::string group_title(Component component, const Document& origin);  // the bookies of "bk"
-
-// Whether an interrupted plan has left BK_allowStorageExpansion enabled. It must remain enabled until all bookies have restarted.
-[[nodiscard]] bool continues_expansion(const Group& group, const RolloutState& state);
 
 void add_group(const Group& group, RolloutState& state);
 // Of so many members that there were.

@@ -6,10 +6,10 @@
 #include "change/volumes.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/server_jobs.h"
-#include "plan/server_settings.h"
 #include "text/trim.h"
 
 namespace pvg {

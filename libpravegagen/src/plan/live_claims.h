@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "plan/live_state.h"
+#include "health/live_state.h"
 #include "plan/rollout.h"
 
 namespace pvg {

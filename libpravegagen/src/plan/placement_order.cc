@@ -7,10 +7,10 @@
 
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "plan/gates.h"
 #include "plan/server_jobs.h"
-#include "plan/server_settings.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -72,7 +72,9 @@ RolloutInput postpone_bookie_placement(RolloutInput& input, const LiveState& liv
   std::set<std::string> shrinking;
   for (const ComparedObject& old : input.before) {
     const ComparedObject* set = after.find(old);
-    if (is_bookies(old) && (set == nullptr ? 0 : desired_replicas(set->tree)) < desired_replicas(old.tree)) shrinking.insert(peer_key(old));
+    // A bookie that another program has stopped can have to start again for its removal.
+    if (is_bookies(old) && (set == nullptr ? 0 : desired_replicas(set->tree)) < live.pods_with_claims(old, desired_replicas(old.tree)))
+      shrinking.insert(peer_key(old));
   }
   RolloutInput second;
   for (ComparedObject& set : input.after) {

@@ -2,7 +2,7 @@
 // becomes required once there are no more bookies than nodes. The scale-down therefore comes first.
 #pragma once
 
-#include "plan/live_state.h"
+#include "health/live_state.h"
 #include "plan/rollout.h"
 
 namespace pvg {

@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "compare/workload_change.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/group_stages.h"
 #include "text/trim.h"
@@ -18,13 +20,17 @@ Diagnostic omission(const ComparedObject& object, std::string message) {
                        "run `pravegagen apply`, or use the operator or the Argo CD hook");
 }
 
-bool is_extra_step(const Action& action) {
-  return action.is<op::Restart>() || action.is<op::ReplacePods>() || (action.is<op::Scale>() && action.preconditions.replicas.size() > 1);
+// Kubernetes replaces the pods of a held StatefulSet itself, unless they need new PVCs.
+bool is_extra_step(const Action& action, const ComparedObject* before, const ComparedObject& after) {
+  if (action.is<op::ReplacePods>())
+    return updates_on_delete(after.tree) || (before != nullptr && claim_templates(*before) != claim_templates(after));
+  return action.is<op::Restart>() || (action.is<op::Scale>() && action.preconditions.replicas.size() > 1);
 }
 
 }  // namespace
 
 std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool tool) {
+  const ObjectIndex before(input.before);
   const ObjectIndex after(input.after);
   std::map<const ComparedObject*, bool> restarts;
   for (const ObjectDifference& difference : input.differences) {
@@ -42,7 +48,8 @@ std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool
       for (const Action& action : *actions) {
         const ComparedObject* object = after.find(named_object(action.object));
         if (object == nullptr) continue;
-        if (is_extra_step(action)) return omission(*object, "a plain apply omits this step of the plan: " + action.what);
+        if (is_extra_step(action, before.find(*object), *object))
+          return omission(*object, "a plain apply omits this step of the plan: " + action.what);
         if (!action.is<op::Change>() || !std::exchange(restarts[object], false)) continue;
         const ComparedObject* first = std::exchange(latest[object->namespace_], object);
         if (first == nullptr || first->node->component == object->node->component) continue;

@@ -6,10 +6,12 @@
 #include <vector>
 
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
 #include "model/scripts.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/gates.h"
 #include "plan/server_jobs.h"
-#include "plan/server_settings.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "status/server_report.h"
@@ -96,6 +98,7 @@ class Replacement {
         if (is_ready) expect_claim(claim, stages);
       }
       stage.actions.push_back(steps::delete_pod(pod_.set, pod_.ordinal, !is_ready));
+      if (is_ready) stage.actions.back().preconditions.ready_pods = peers();
     }
     stage.actions.push_back(steps::pod_ready(pod_.set, pod_.ordinal));
     stage.actions.push_back(steps::remove(check));
@@ -119,6 +122,18 @@ class Replacement {
   }
 
  private:
+  // A bookie that the plan removes later does not count, because it might never start again. Every ZooKeeper member has a vote.
+  [[nodiscard]] std::vector<ReadyPods> peers() const {
+    std::vector<ReadyPods> out;
+    for (const ComparedObject& wanted : input_.after) {
+      const ComparedObject* set = wanted.kind == "StatefulSet" ? live_.find(wanted) : nullptr;
+      if (set == nullptr || (is_bookie_ ? peer_key(*set) != peer_key(pod_.set) : object_key(*set) != object_key(pod_.set))) continue;
+      const std::int64_t count = std::min(desired_replicas(set->tree), desired_replicas(is_bookie_ ? wanted.tree : set->tree));
+      if (count > 0) out.push_back({set->name, count, true, !is_bookie_});
+    }
+    return out;
+  }
+
   [[nodiscard]] static bool is_lost(const ComparedObject& claim) {
     return !metadata_text(claim.tree, "deletionTimestamp").empty() || at(claim.tree, "status").text_at("phase") == "Lost";
   }
@@ -253,11 +268,13 @@ void add_replacements(const RolloutInput& input, const LiveState& live, Stages& 
     stages.notes.push_back("--replace=" + value +
                            " is skipped, because the StatefulSet must be created first. If the pod still fails, run it again.");
   }
-  // All new bookies start before any ledger is recovered, because the copies may need each of them.
+  // A ready pod stops only while the others are ready. All new bookies start before any ledger is recovered, because the copies may need
+  // each of them.
   for (const auto add : {&Replacement::add_new_volumes, &Replacement::add_recovery}) {
-    for (const ServerPod& pod : pods) {
-      const auto is_named = [&](const std::string& value) { return names_pod(value, pod); };
-      if (std::any_of(input.replace.begin(), input.replace.end(), is_named)) (Replacement(pod, input, live).*add)(stages);
+    for (const bool is_ready : {false, true}) {
+      for (const ServerPod& pod : pods) {
+        if (is_replaced(pod, input) && pod.is_ready(live) == is_ready) (Replacement(pod, input, live).*add)(stages);
+      }
     }
   }
 }

@@ -1,8 +1,8 @@
 // Plans --replace: gives a bookie or a ZooKeeper member new, empty volumes, and restores its data from the other servers.
 #pragma once
 
+#include "health/live_state.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 #include "plan/rollout.h"
 #include "plan/server_jobs.h"
 #include "text/diagnostic.h"

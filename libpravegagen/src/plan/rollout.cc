@@ -11,6 +11,8 @@
 #include "compare/object_shapes.h"
 #include "compare/server_defaults.h"
 #include "compare/workload_change.h"
+#include "health/live_state.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/abandonment.h"
@@ -23,13 +25,13 @@
 #include "plan/expectation.h"
 #include "plan/gates.h"
 #include "plan/group_stages.h"
+#include "plan/ledger_directories.h"
 #include "plan/live_claims.h"
-#include "plan/live_state.h"
 #include "plan/placement_order.h"
+#include "plan/pod_checks.h"
 #include "plan/references.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
-#include "plan/server_settings.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
 
@@ -394,6 +396,7 @@ Stages rollout(const RolloutInput& input) {
   std::erase_if(out.expected, [&](const Expected& one) { return !expected.insert(object_key(named_object(one.object))).second; });
   stop_unused_jobs(input, live, out);
   adapt_to_live_claims(input, live, out);
+  add_pod_checks(input, live, out);
   continue_from(live, out);
   name_irreversible_step(out);
   return out;

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "health/live_state.h"
 #include "model/platform.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 

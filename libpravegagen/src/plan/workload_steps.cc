@@ -126,15 +126,6 @@ bool is_ordered(const ComparedObject& workload) {
   return workload.kind == "StatefulSet" && (policy == nullptr || !(*policy == Value("Parallel")));
 }
 
-void add_gate_of_new_set(const ComparedObject& set, const WorkloadChange& what, std::optional<std::int64_t> replicas, Stage& stage) {
-  if (!replicas) return;
-  if (!what.new_claims.empty()) {
-    stage.gates.push_back(steps::replace_pods(set, *replicas, steps::PodOrder::first_first));
-  } else if (what.pods && what.updates_itself) {
-    stage.gates.push_back(steps::all_updated(set, *replicas));
-  }
-}
-
 void add_gate(const ComparedObject& workload, bool updates_itself, std::optional<std::int64_t> replicas, Stage& stage) {
   const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
   const bool on_delete = strategy != nullptr && strategy->is_string() && strategy->string() == "OnDelete";

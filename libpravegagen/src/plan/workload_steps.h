@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "compare/workload_change.h"
+#include "health/live_state.h"
 #include "operations/stages.h"
-#include "plan/live_state.h"
 
 namespace pvg {
 
@@ -34,9 +34,6 @@ void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Sta
 void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // Whether its controller waits for each pod before it replaces the next.
 [[nodiscard]] bool is_ordered(const ComparedObject& workload);
-// A set that is new and finds pods of the old one. Where they lack a claim of its own, its controller stops at the first of them and
-// replaces none (stateful_set_control.go, processReplica); otherwise kubectl says too early that it is rolled out.
-void add_gate_of_new_set(const ComparedObject& set, const WorkloadChange& what, std::optional<std::int64_t> replicas, Stage& stage);
 void add_gate(const ComparedObject& workload, bool updates_itself, std::optional<std::int64_t> replicas, Stage& stage);
 // Takes away the claims of members that left, the last first, when there were so many: the others have all that these had. One that did not
 // hear that it is out would not start on its old volume.

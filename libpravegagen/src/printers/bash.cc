@@ -7,6 +7,7 @@
 #include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "model/scripts.h"
+#include "operations/live_fields.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 
@@ -15,6 +16,8 @@ namespace pvg::bash {
 namespace {
 
 constexpr std::string_view kFunctions =
+#include "shell/server-queries.sh.inc"
+    "\n"
 #include "shell/plan-functions.sh.inc"
     ;
 
@@ -59,6 +62,20 @@ class ActionText {
 
   [[nodiscard]] bool skips_foreign() const { return action_.preconditions.is_owned && action_.is<op::Delete>() && !object_.has_pods(); }
 
+  [[nodiscard]] std::string required_sets() const {
+    std::string out;
+    for (const ReadyPods& pods : action_.preconditions.ready_pods) out += quoted_words({pods.set + ":" + std::to_string(pods.replicas)});
+    return out;
+  }
+
+  void replace_pods(std::string_view order) {
+    const Preconditions& required = action_.preconditions;
+    guarded("replace_pods", {object_.name, order, boolean_word(required.keeps_claims),
+                             required.asks_servers ? std::to_string(required.ensemble_size.value_or(0)) : ""});
+    command_ += required_sets();
+    show({"get", "pods"});
+  }
+
   // The checks have the same order as in the executor.
   void define_preconditions(std::vector<std::string> checks = {}) {
     const Preconditions& required = action_.preconditions;
@@ -66,6 +83,7 @@ class ActionText {
     if (!required.dry_run.is_null()) checks.push_back(call("dry_run", {json_without_variables(required.dry_run)}));
     if (!required.replicas.empty()) checks.push_back(call("has_replicas", {name_}));
     for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
+    if (required.is_held) checks.push_back(call("is_held", {name_}));
     if (!required.absent_claim.empty()) checks.push_back(call("was_not_created", {"persistentvolumeclaim/" + required.absent_claim}));
     if (const auto& drained = required.drained_pod) checks.push_back(call("is_drained", {"pod/" + drained->pod, "job/" + drained->job}));
     for (const ReadyPods& pods : required.ready_pods) {
@@ -79,6 +97,8 @@ class ActionText {
       checks.push_back(call("has_at_most", {"statefulset/" + pod->set, ordinal}));
       if (object_.kind == "PersistentVolumeClaim") checks.push_back(call("is_absent", {concat({"pod/", pod->set, "-", ordinal})}));
     }
+    if (required.asks_servers && !action_.is<op::ReplacePods>() && !action_.is<op::Restart>())
+      checks.push_back(call("servers_serve", {object_.kind == "Pod" ? object_.name : ""}) + required_sets());
     command_ = concat({"preconditions() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});
   }
   void guarded(std::string_view step, Words words) {
@@ -113,6 +133,10 @@ class ActionText {
   void print(const op::Change& one) {
     const Value& spec = at(one.manifests.objects.front(), "spec");
     define_preconditions();
+    if (updates_on_delete(one.manifests.objects.front())) {
+      poll("permit_on_delete", {name_});
+      command_ += "\n";
+    }
     if (object_.has_pods() && object_.kind != "Job" && at(spec, "replicas").is_null()) {
       const std::string head = concat({R"({"apiVersion":")", object_.api_version, R"(","kind":")", object_.kind, R"(","metadata":{"name":)",
                                        compact_json(object_.name), R"(},"spec":)"});
@@ -174,20 +198,16 @@ class ActionText {
     command_ = summary_;
   }
 
-  void print(const op::ReplacePods& one) {
-    guarded("replace_pods", {object_.name, one.first == 0 ? "ascending" : "descending"});
-    show({"get", "pods"});
-  }
+  void print(const op::ReplacePods& one) { replace_pods(one.first == 0 ? "ascending" : "descending"); }
 
   void print(const op::DeleteBrokenPods& /*one*/) {
-    poll("delete_broken_pods", {object_.name});
+    poll("delete_broken_pods", {object_.name, boolean_word(action_.preconditions.keeps_claims)});
     show({"get", "pods"});
   }
 
   void print(const op::Restart& /*one*/) {
     if (object_.kind == "StatefulSet") {
-      guarded("replace_pods", {object_.name, "restart"});
-      show({"get", "pods"});
+      replace_pods("restart");
     } else {
       poll("restart_deployment", {name_});
       show({"rollout", "restart", name_});

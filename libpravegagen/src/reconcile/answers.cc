@@ -1,11 +1,18 @@
 #include "reconcile/answers.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "compare/live_objects.h"
+#include "compare/workload_change.h"
+#include "health/live_query.h"
+#include "health/server_settings.h"
+#include "model/checksum.h"
 #include "operations/live_fields.h"
-#include "plan/live_query.h"
+#include "plan/references.h"
+#include "text/kubernetes_names.h"
 #include "text/trim.h"
 #include "value/reader.h"
 
@@ -28,7 +35,7 @@ Value read_value(std::string id, const Read& request) {
 
 std::string read_id(const Read& request) {
   return concat({request.api_version, "/", request.kind, "/", request.namespace_, "/", request.name,
-                 request.kind == kPodKind.kind ? request.label_selector : ""});
+                 request.kind == kPodKind.kind || request.kind == "ConfigMap" ? request.label_selector : ""});
 }
 
 }  // namespace
@@ -75,6 +82,9 @@ void Answers::read(const Read& request, Snapshot& snapshot) {
     snapshot.missing.push_back(read_value(std::move(id), request));
     return;
   }
+  // The Status of a failed request is short.
+  constexpr std::size_t kLong = 65536;
+  if (const std::string_view list = text(id); list.size() > kLong && list.find(request.keyword) == std::string_view::npos) return;
   Answer& answer = found->second;
   parse(answer);
   snapshot.objects.insert(snapshot.objects.end(), answer.objects.begin(), answer.objects.end());
@@ -87,17 +97,71 @@ void Answers::read(const Read& request, Snapshot& snapshot) {
   snapshot.is_forbidden = code == kForbidden || code == kUnauthorized;
 }
 
-// A client that ignores the selectors returns each pod several times.
-void Answers::read_pods(std::string_view namespace_, Snapshot& snapshot) {
+health::Reply Answers::query(std::string_view namespace_, const health::Query& query, Snapshot& snapshot) const {
+  constexpr std::size_t kDigestLength = 12;
+  const Read pod{kPodKind.api_version, kPodKind.kind, namespace_, query.pod};
+  std::string id = concat({read_id(pod), "/query-", checksum(join(query.command, " ")).substr(0, kDigestLength)});
+  const auto found = answers_.find(id);
+  if (found == answers_.end()) {
+    snapshot.missing.push_back(read_value(std::move(id), pod));
+    snapshot.missing.back().set("query", query_value(query));
+    return {.is_pending = true};
+  }
+  // The output of a pod must not make the whole call invalid.
+  Diagnostics ignored;
+  std::vector<Document> documents;
+  read_documents(sources_[found->second.source], found->second.source, documents, ignored);
+  const Value answer = documents.empty() ? Value() : std::move(documents.front().root);
+  if (at(answer, "output").is_string()) return {std::string(answer.text_at("output"))};
+  const std::string_view message = answer.text_at("message");
+  return {.error = message.empty() ? "the client does not support queries" : masked_message(message)};
+}
+
+// A client that ignores the selectors returns each object several times.
+void Answers::read_selected(Read request, std::span<const std::string_view> selectors, Snapshot& snapshot) {
   std::vector<ComparedObject> all = std::exchange(snapshot.objects, {});
-  for (const std::string_view selector : kPodSelectors) {
-    read({kPodKind.api_version, kPodKind.kind, namespace_, {}, Tolerate::nothing, selector}, snapshot);
+  for (const std::string_view selector : selectors) {
+    request.label_selector = selector;
+    read(request, snapshot);
     if (snapshot.objects.empty()) continue;
     const ObjectIndex known(all);
-    std::erase_if(snapshot.objects, [&](const ComparedObject& pod) { return known.find(pod) != nullptr; });
-    for (ComparedObject& pod : std::exchange(snapshot.objects, {})) all.push_back(std::move(pod));
+    std::erase_if(snapshot.objects, [&](const ComparedObject& object) { return known.find(object) != nullptr; });
+    for (ComparedObject& object : std::exchange(snapshot.objects, {})) all.push_back(std::move(object));
   }
   snapshot.objects = std::move(all);
+}
+
+void Answers::read_pods(std::string_view namespace_, Snapshot& snapshot) {
+  read_selected({kPodKind.api_version, kPodKind.kind, namespace_, {}, Tolerate::nothing}, kPodSelectors, snapshot);
+}
+
+void Answers::read_config_maps(std::string_view namespace_, const std::vector<ComparedObject>& rendered, Snapshot& snapshot) {
+  constexpr auto kSelectors = std::to_array<std::string_view>({kManagedSelector, "app in (bookkeeper-cluster,pravega-cluster)"});
+  const Read list{"v1", "ConfigMap", namespace_, {}, Tolerate::nothing};
+  if (!config_maps_) {
+    read(list, snapshot);
+    return;
+  }
+  read_selected(list, kSelectors, snapshot);
+  if (!snapshot.is_complete()) return;
+  std::set<std::string> names = *config_maps_;
+  const std::string prefix = reference_key(list.kind, namespace_, "");
+  for (const ComparedObject& object : rendered) {
+    if (object.kind == list.kind) names.insert(object.name);
+  }
+  for (const ComparedObject& object : snapshot.objects) {
+    if (!is_workload(object) || server_container(object) == nullptr) continue;
+    for_each_reference(object, [&](const std::string& key) {
+      if (key.starts_with(prefix)) names.insert(key.substr(prefix.size()));
+    });
+  }
+  for (const ComparedObject& object : snapshot.objects) {
+    if (object.kind == list.kind) names.erase(object.name);
+  }
+  for (const std::string& name : names) {
+    // The request for an invalid name can fail, which would stop all groups of the namespace.
+    if (!dns_subdomain_problem(name)) read({list.api_version, list.kind, namespace_, name}, snapshot);
+  }
 }
 
 void Answers::read_users(const std::vector<ObjectDifference>& differences, Snapshot& snapshot) {
@@ -107,21 +171,30 @@ void Answers::read_users(const std::vector<ObjectDifference>& differences, Snaps
     const bool is_usable =
         object.kind == "ConfigMap" || object.kind == "Secret" || object.kind == "Service" || object.kind == "ServiceAccount";
     if (difference.kind != ChangeKind::removed || !is_usable || std::ranges::count(done, object.namespace_) > 0) continue;
-    const Read request{kPodKind.api_version,   kPodKind.kind, object.namespace_, {}, Tolerate::not_found_or_forbidden,
-                       kIndependentPodSelector};
-    // A long answer is a list and not a failure. Parsing it is expensive, and unnecessary unless it contains the name.
-    constexpr std::size_t kLong = 65536;
-    if (const std::string_view answer = text(read_id(request)); answer.size() > kLong && answer.find(object.name) == std::string_view::npos)
-      continue;
-    read(request, snapshot);
-    done.push_back(object.namespace_);
+    const std::size_t known = snapshot.objects.size() + snapshot.missing.size();
+    read({kPodKind.api_version,
+          kPodKind.kind,
+          object.namespace_,
+          {},
+          Tolerate::not_found_or_forbidden,
+          kIndependentPodSelector,
+          {},
+          object.name},
+         snapshot);
+    if (snapshot.objects.size() + snapshot.missing.size() > known) done.push_back(object.namespace_);
   }
 }
 
 void Answers::read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot) {
   for (const LiveQuery& query : live_queries(rendered)) {
     if (query.lists) {
-      for (const ListedKind& kind : kListedKinds) read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
+      for (const ListedKind& kind : kListedKinds) {
+        if (kind.kind == "ConfigMap") {
+          read_config_maps(query.namespace_, rendered, snapshot);
+        } else {
+          read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::nothing}, snapshot);
+        }
+      }
       read_pods(query.namespace_, snapshot);
       for (const ListedKind& kind : kOptionalKinds) {
         read({kind.api_version, kind.kind, query.namespace_, {}, Tolerate::not_found_or_forbidden, kManagedSelector}, snapshot);

@@ -5,11 +5,16 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "health/servers.h"
 #include "text/diagnostic.h"
 #include "text/source.h"
 
@@ -25,7 +30,8 @@ struct Read {
   std::string_view name = {};  // Empty for a list.
   Tolerate tolerate = Tolerate::not_found;
   std::string_view label_selector = {};
-  Value dry_run = {};  // The client sends this manifest as a dry run instead of reading the object.
+  Value dry_run = {};             // The client sends this manifest as a dry run instead of reading the object.
+  std::string_view keyword = {};  // A long list counts as empty unless it contains this text, because parsing it is expensive.
 };
 
 // The result of one or more reads. The objects are complete only if there are no missing reads and there is no failure.
@@ -45,8 +51,17 @@ class Answers {
 
   void read(const Read& request, Snapshot& snapshot);
 
+  // A query is a read, so that a client that does not know its field sends a harmless GET. Its answer then has no output.
+  [[nodiscard]] health::Reply query(std::string_view namespace_, const health::Query& query, Snapshot& snapshot) const;
+
   // Reads the pods of the servers and of our Jobs.
   void read_pods(std::string_view namespace_, Snapshot& snapshot);
+
+  // From now on, reads only the ConfigMaps that have our labels, that a server references, or that have one of these names. The operator
+  // has a memory limit, and other applications store large ConfigMaps such as dashboards.
+  void select_config_maps(std::set<std::string> names) { config_maps_ = std::move(names); }
+  // Reads the ConfigMaps. The snapshot must already have the workloads of the namespace.
+  void read_config_maps(std::string_view namespace_, const std::vector<ComparedObject>& rendered, Snapshot& snapshot);
 
   // Reads the pods of other applications that could reference an object which the differences remove.
   void read_users(const std::vector<ObjectDifference>& differences, Snapshot& snapshot);
@@ -68,10 +83,12 @@ class Answers {
   };
 
   void parse(Answer& answer);
+  void read_selected(Read request, std::span<const std::string_view> selectors, Snapshot& snapshot);
 
   const std::vector<Source>& sources_;
   Diagnostics& diagnostics_;
   std::map<std::string_view, Answer> answers_;
+  std::optional<std::set<std::string>> config_maps_;
 };
 
 }  // namespace pvg::reconcile

@@ -14,7 +14,7 @@ using execution::Verdict;
 
 class ObservedCluster final : public execution::Cluster {
  public:
-  ObservedCluster(const Observation& seen, Snapshot& dry_runs) : seen_(seen), dry_runs_(dry_runs) {}
+  ObservedCluster(const Observation& seen, Snapshot& requests) : seen_(seen), requests_(requests) {}
 
   std::vector<Value> get(const std::vector<ObjectRef>& objects) override {
     std::vector<Value> out;
@@ -38,8 +38,12 @@ class ObservedCluster final : public execution::Cluster {
   std::optional<std::string> dry_run(const std::string& namespace_, const Value& manifest) override {
     const ObjectRef copy = reference_of(manifest);
     seen_.answers.read(
-        {.api_version = copy.api_version, .kind = copy.kind, .namespace_ = namespace_, .name = copy.name, .dry_run = manifest}, dry_runs_);
-    return dry_runs_.missing.empty() ? std::optional(dry_runs_.failure) : std::nullopt;
+        {.api_version = copy.api_version, .kind = copy.kind, .namespace_ = namespace_, .name = copy.name, .dry_run = manifest}, requests_);
+    return requests_.missing.empty() ? std::optional(requests_.failure) : std::nullopt;
+  }
+
+  health::Reply query(const std::string& namespace_, const health::Query& query) override {
+    return seen_.answers.query(namespace_, query, requests_);
   }
 
  private:
@@ -48,21 +52,21 @@ class ObservedCluster final : public execution::Cluster {
   }
 
   const Observation& seen_;
-  Snapshot& dry_runs_;
+  Snapshot& requests_;
 };
 
 }  // namespace
 
 std::optional<NextStep> continue_plan(execution::Execution& plan, const Observation& seen, execution::Outcome& last) {
-  Snapshot dry_runs;
-  ObservedCluster cluster(seen, dry_runs);
+  Snapshot requests;
+  ObservedCluster cluster(seen, requests);
   NextStep step{.state = State::blocked, .reason = "Updating"};
   for (last = {}; last.verdict == Verdict::finished && !plan.tasks().empty();) {
     step.action = plan.tasks().front().stage;
     step.message = plan.tasks().front().action.what;
     last = plan.advance(cluster, seen.policy, seen.now);
   }
-  if (!dry_runs.missing.empty()) return incomplete_step(std::move(dry_runs));
+  if (!requests.missing.empty()) return incomplete_step(std::move(requests));
   step.action.set("what", step.message);
   step.components.emplace_back(step.action.text_at("component"));
   for (const execution::Task& task : plan.tasks()) step.components.emplace_back(task.stage.text_at("component"));
@@ -73,6 +77,7 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
     case Verdict::write:
       step.state = State::write;
       for (const execution::Write& write : last.writes) step.writes.push_back(request_value(write));
+      if (!last.detail.empty()) step.message += ". " + last.detail;
       break;
     case Verdict::wait:
       step.state = State::wait;
@@ -85,6 +90,7 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
       break;
     case Verdict::failed:
       step.reason = "JobFailed";
+      step.failed_job = plan.tasks().front().action.object.name;
       step.message =
           plan.tasks().front().action.object.title() + " has failed. Read its log and fix the cause, then delete the Job to run it again";
       break;

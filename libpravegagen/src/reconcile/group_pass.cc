@@ -29,6 +29,12 @@ std::string choose_mode(const GroupPass& pass) {
 
 }  // namespace
 
+std::string_view variables_name(const Value& resource) {
+  const Value& spec = at(resource, "spec");
+  return trim(resource.text_at("kind") == kBookkeeperCluster.kind ? spec.text_at("envVars")
+                                                                  : at(spec, "pravega").text_at("segmentStoreEnvVars"));
+}
+
 void collect_inputs(GroupPass& pass) {
   pass.mode = choose_mode(pass);
   Value config = pass.space.config;
@@ -47,9 +53,9 @@ void collect_inputs(GroupPass& pass) {
     if (Value* pravega = document.find("spec")->find("pravega")) pravega->erase("rollbacktimeout");
     add(document);
     for (const ComparedObject& map : pass.space.objects) {
-      const bool is_named =
-          map.name == trim(spec.text_at("envVars")) || map.name == trim(at(spec, "pravega").text_at("segmentStoreEnvVars"));
-      if (map.kind != "ConfigMap" || !is_named || std::ranges::count(pass.sources, resource_title(map.tree), &Source::name) > 0) continue;
+      if (map.kind != "ConfigMap" || map.name != variables_name(member.resource) ||
+          std::ranges::count(pass.sources, resource_title(map.tree), &Source::name) > 0)
+        continue;
       add(Value::map({{"apiVersion", "v1"},
                       {"kind", "ConfigMap"},
                       {"metadata", Value::map({{"name", map.name}, {"namespace", map.namespace_}})},

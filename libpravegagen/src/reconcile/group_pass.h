@@ -26,6 +26,7 @@ struct GroupPass {
   std::string unscaled_digest = {};  // The same digest without the number of bookies.
 
   std::optional<std::vector<ComparedObject>> own = {};  // If it is set, only these live objects count for the status.
+  Value health = {};                                    // The latest answers of the servers (server_health.h).
   Diagnostics diagnostics = {};
   Value::List records = {};  // The new status.pravegagen of each member. The list is empty if they do not change.
 };
@@ -34,6 +35,9 @@ struct GroupPass {
 [[nodiscard]] inline Observation observation_of(const GroupPass& pass) {
   return {pass.live, pass.space.answers, seconds_of(pass.space.now).value_or(0), {.stall_seconds = 0}};
 }
+
+// Returns the name of the ConfigMap with the environment variables of a resource, or an empty string.
+[[nodiscard]] std::string_view variables_name(const Value& resource);
 
 // The inputs are the resources, the ConfigMaps that they name, and the RenderConfig.
 void collect_inputs(GroupPass& pass);

@@ -10,6 +10,7 @@
 #include "reconcile/group_pass.h"
 #include "reconcile/ownership.h"
 #include "reconcile/resource_status.h"
+#include "reconcile/server_health.h"
 #include "text/trim.h"
 
 namespace pvg::reconcile {
@@ -21,7 +22,7 @@ std::optional<NextStep> yield_to_upstream(const GroupPass& pass) {
   for (const GroupMember& member : pass.group) {
     if (!at(member.resource, {"status", "observedGeneration"}).is_null() && !has_upstream_finalizer(member.resource)) continue;
     Snapshot deployments;
-    pass.space.answers.read({"apps/v1", "Deployment", {}, {}, Tolerate::not_found_or_forbidden}, deployments);
+    pass.space.answers.read({"apps/v1", "Deployment", {}, {}, Tolerate::not_found_or_forbidden, {}, {}, "WATCH_NAMESPACE"}, deployments);
     if (!deployments.is_complete()) return incomplete_step(std::move(deployments));
     std::ranges::copy_if(pass.space.objects, std::back_inserter(deployments.objects),
                          [](const auto& one) { return one.kind == "Deployment"; });
@@ -90,20 +91,30 @@ void report(const GroupPass& pass, NextStep& step) {
   step.writes = std::move(writes);
 }
 
-}  // namespace
+// Kubernetes deletes a failed Job after its TTL, and a new plan would then repeat the failure.
+void keep_failed_job(const GroupPass& pass, NextStep& step) {
+  constexpr std::int64_t kMarginSeconds = 240;
+  const ComparedObject* job = ObjectIndex(pass.live).find({"batch/v1", "Job", std::string(pass.space.name), step.failed_job, nullptr, {}});
+  if (job == nullptr || at(job->tree, {"spec", "ttlSecondsAfterFinished"}).is_null()) return;
+  const std::int64_t now = observation_of(pass).now;
+  const std::int64_t age = now - seconds_of(condition_of(job->tree, "Failed").text_at("lastTransitionTime")).value_or(now);
+  if (integer_at(job->tree, {"spec", "ttlSecondsAfterFinished"}) > age + kMarginSeconds) return;
+  const Value spec = Value::map({{"ttlSecondsAfterFinished", age + 3 * kMarginSeconds}});
+  step.writes.push_back(patch_write(job->tree, Value::map({{"spec", spec}})));
+}
 
-NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
-  GroupPass pass{group, space, space.answers.progress("progress/" + group_id(group)), space.objects};
+NextStep decide(GroupPass& pass) {
+  const ResourceGroup& group = pass.group;
+  const NamespaceState& space = pass.space;
   const std::int64_t failed_reads = integer_at(pass.progress, {"failedReads"});
   pass.progress.erase("failedReads");
   if (std::optional<NextStep> out = yield_to_upstream(pass)) return std::move(*out);
   const bool is_paused = std::ranges::count(annotation_values(group, "paused"), "true") > 0;
   const bool is_deleting = std::ranges::any_of(group, [](const GroupMember& member) { return is_being_deleted(member.resource); });
-  if (!is_paused || space.is_terminating) {
-    Value::List writes = release_claims(group, space.objects);
-    if (writes.empty()) writes = finalizer_writes(group, space.is_terminating && is_deleting);
-    if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
-  }
+  // Even a paused group releases its PVCs, because deleting its resource would otherwise delete them.
+  Value::List writes = release_claims(group, space.objects);
+  if (writes.empty() && (!is_paused || space.is_terminating)) writes = finalizer_writes(group, space.is_terminating && is_deleting);
+  if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
   // Kubernetes deletes everything in the namespace, and rejects new objects.
   if (space.is_terminating) return {};
   NextStep out = is_deleting ? delete_members(pass) : update_group(pass);
@@ -115,6 +126,7 @@ NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
     if (out.state == State::wait && failed_reads < kSilentRetries) return out;
     out.state = State::blocked;
   }
+  if (!out.failed_job.empty()) keep_failed_job(pass, out);
   if (is_paused) out.writes = out.events = {};
   if (is_paused && out.state != State::done) pause(pass, out);
   // These writes change the resources, so they cannot follow a write of the status.
@@ -126,7 +138,21 @@ NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
   } else if (out.has_repairs && !failure.empty()) {
     out.message = concat({"A repair has failed: ", failure, ". ", out.message});
   }
+  out.serving = members(at(pass.health, "resources"));
   report(pass, out);
+  // No object changes when the servers recover, so the client must ask again soon.
+  if (out.state == State::done && stops_writes(pass.health)) out.state = State::wait;
+  return out;
+}
+
+}  // namespace
+
+NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
+  GroupPass pass{group, space, space.answers.progress("progress/" + group_id(group)), space.objects};
+  pass.health = at(pass.progress, "health");
+  pass.progress.erase("health");
+  NextStep out = decide(pass);
+  if (!pass.health.is_null() && out.state != State::read) out.progress.set("health", std::move(pass.health));
   return out;
 }
 

@@ -6,8 +6,10 @@
 #include "commands/previous_state.h"
 #include "commands/status.h"
 #include "execution/writes.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/server_jobs.h"
 #include "plan/volume_record.h"
 #include "program/metadata.h"
 #include "reconcile/group_pass.h"
@@ -16,6 +18,7 @@
 #include "reconcile/repair.h"
 #include "reconcile/requests.h"
 #include "reconcile/resource_status.h"
+#include "reconcile/server_health.h"
 #include "resources/spec_access.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -134,6 +137,26 @@ bool is_only_autoscaled(const GroupPass& pass) {
       pass.group, [&](const GroupMember& one) { return recorded(one.resource, "unscaledInput") == Value(pass.unscaled_digest); });
 }
 
+// An autoscaler sees only the write rate, which is also low while writes fail. A removal that has begun continues, because its Jobs check
+// the bookies themselves.
+std::optional<NextStep> await_bookie_health(const GroupPass& pass, const std::vector<ComparedObject>& rendered) {
+  if (!is_only_autoscaled(pass)) return std::nullopt;
+  const LiveState live(pass.live);
+  for (const ComparedObject& set : rendered) {
+    const ComparedObject* same = is_bookies(set) ? live.find(set) : nullptr;
+    if (same == nullptr || desired_replicas(same->tree) <= desired_replicas(set.tree)) continue;
+    const Value& serving = at(pass.health, {"resources", resource_title(set.node->origin->root)});
+    if (serving.text_at("status") == "True" || ServerPod{*same, desired_replicas(same->tree) - 1}.live_job(live, "drain") != nullptr)
+      continue;
+    return NextStep{
+        .state = State::wait,
+        .reason = "WaitingForBookies",
+        .message = concat({"The autoscaler removes a bookie only while the condition Serving is true. ", serving.text_at("message")}),
+        .components = {"bookie"}};
+  }
+  return std::nullopt;
+}
+
 // Returns the new status.pravegagen of a member.
 Value record_for(const GroupPass& pass, const GroupMember& member, const std::vector<ComparedObject>& rendered, const NextStep& step,
                  bool is_settled, const Value& handled) {
@@ -183,6 +206,7 @@ NextStep update_group(GroupPass& pass) {
   pass.live = std::move(snapshot.objects);
   const std::string conflict = set_owners(rendered, pass.live);
   pass.own = own_objects(rendered, pass.live);
+  if (Value::List queries = update_health(pass, run); !queries.empty()) return {.state = State::read, .reads = std::move(queries)};
   const ObjectIndex index(pass.live);
   const auto runs = [&](const ComparedObject& object) { return is_workload(object) && index.find(object) != nullptr; };
   // A settled cluster has matched this input before, so nobody has requested a new difference. A cluster that runs before pravegagen has
@@ -209,6 +233,7 @@ NextStep update_group(GroupPass& pass) {
   if (std::optional<NextStep> out = await_pravega(pass, rendered, runs)) return with_repairs(std::move(*out));
   if (std::string scaler = is_settled ? competing_autoscaler(rendered, pass.live) : ""; !scaler.empty())
     return with_repairs(blocked_step("Conflict", std::move(scaler)));
+  if (std::optional<NextStep> out = is_settled ? std::nullopt : await_bookie_health(pass, rendered)) return with_repairs(std::move(*out));
   const std::vector<Acknowledgments> acknowledgments = acknowledgments_of(pass, options.accepted);
   Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
   Value::List restarts = restart_marks(options.restart, rendered, pass.live);

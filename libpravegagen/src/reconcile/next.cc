@@ -127,11 +127,12 @@ class Stepper {
   [[nodiscard]] bool awaits_job() const { return !plan_.tasks().empty() && plan_.tasks().front().action.is<op::AwaitJob>(); }
 
   // Only a new plan notices changes to the cluster, such as a deleted ConfigMap that the awaited pods need. A replacement is not planned
-  // again, because that could delete the new volumes of a pod that starts slowly.
+  // again, because that could delete the new volumes of a pod that starts slowly. A new plan cannot help a server whose pod is ready, and
+  // its checks would count as progress.
   [[nodiscard]] bool is_due_for_new_plan(const NextStep& step) const {
     constexpr std::int64_t kSeconds = 120;
     return step.waited_seconds >= kSeconds && input_.seen.now - integer_at(progress_, {"planned"}) >= kSeconds && !has_requests() &&
-           !awaits_job();
+           !awaits_job() && !outcome_.awaits_server;
   }
 
   NextStep start_plan() {

@@ -27,8 +27,10 @@ struct NextStep {
 
   std::vector<std::string> components = {};  // The components of the current and all later stages. An empty name stands for all.
   std::int64_t waited_seconds = 0;           // For how long a wait has made no progress.
-  Value shortfalls = {};    // For each resource that lacks an object or has a wrong replica count, the description of one such problem.
-  bool is_stalled = false;  // The operator has reported the condition Stalled.
+  Value shortfalls = {};        // For each resource that lacks an object or has a wrong replica count, the description of one such problem.
+  bool is_stalled = false;      // The operator has reported the condition Stalled.
+  Value serving = {};           // Only in the operator: the condition Serving of each resource (server_health.h).
+  std::string failed_job = {};  // The name of the Job that blocks the plan.
   bool has_replaced_pods = false;   // The stages of the option `replace` are complete.
   Value tolerated = {};             // The digests of the tolerated differences (tolerance.h).
   Value approval = {};              // The record of the last approval (approval.h).

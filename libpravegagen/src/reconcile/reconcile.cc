@@ -1,10 +1,12 @@
 // The action `reconcile`: reads the custom resources of one namespace, and collects the step of each group.
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "operations/live_fields.h"
 #include "program/kinds.h"
 #include "program/settings.h"
+#include "reconcile/group_pass.h"
 #include "reconcile/group_step.h"
 #include "reconcile/next.h"
 #include "text/trim.h"
@@ -50,8 +52,12 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
     answers.read({"v1", "Namespace", {}, name, Tolerate::not_found_or_forbidden}, snapshot);
     for (const std::string_view kind : {"StatefulSet", "Deployment"})
       answers.read({"apps/v1", kind, name, {}, Tolerate::nothing}, snapshot);
-    for (const std::string_view kind : {"Service", "ConfigMap", "PersistentVolumeClaim"})
+    for (const std::string_view kind : {"Service", "PersistentVolumeClaim"})
       answers.read({"v1", kind, name, {}, Tolerate::nothing}, snapshot);
+    std::set<std::string> variables;
+    for (const Value& resource : resources) variables.emplace(variables_name(resource));
+    answers.select_config_maps(std::move(variables));
+    answers.read_config_maps(name, {}, snapshot);
     answers.read_pods(name, snapshot);
   }
   Value::List reads = snapshot.missing;

@@ -6,13 +6,12 @@
 #include "compare/live_objects.h"
 #include "compare/server_defaults.h"
 #include "compare/workload_change.h"
-#include "execution/writes.h"
+#include "health/live_state.h"
+#include "health/server_settings.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/bookie_removal.h"
-#include "plan/live_state.h"
-#include "plan/server_settings.h"
 #include "reconcile/ownership.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -78,9 +77,7 @@ class Repairs {
     for (const ComparedObject& object : rendered_) {
       if (!is_repairable(object) || is_being_written(object)) continue;
       const ComparedObject* same = live_.find(object);
-      if (same == nullptr && can_create(object)) {
-        add_write(object, request_value({execution::Write::Verb::apply, {}, object.tree}), "Created the missing " + title_of(object));
-      }
+      if (same == nullptr && can_create(object)) perform(object, steps::apply({&object}), "Created the missing " + title_of(object));
       if (same != nullptr && is_workload(object)) restore_replicas(object, *same);
     }
     for (Value& write : step_.writes) writes_.push_back(std::move(write));
@@ -97,8 +94,15 @@ class Repairs {
   }
   [[nodiscard]] bool has_run(const ComparedObject& object) const { return entry_of(object).text_at("manifest") == manifest_digest(object); }
 
-  void add_write(const ComparedObject& object, Value write, const std::string& message) {
-    writes_.push_back(std::move(write));
+  void perform(const ComparedObject& object, Action action, const std::string& message) {
+    Stages repair;
+    repair.stages.emplace_back().actions.push_back(std::move(action));
+    execution::Execution plan;
+    plan.start(repair);
+    execution::Outcome outcome;
+    const std::optional<NextStep> step = continue_plan(plan, observation_of(pass_), outcome);
+    if (!step || step->state != State::write) return;
+    for (const Value& write : step->writes) writes_.push_back(write);
     step_.events.push_back(event_about(resource_of(object), "Normal", "Repaired", message));
     step_.has_repairs = true;
   }
@@ -174,8 +178,8 @@ class Repairs {
     const std::int64_t known = is_settled_ ? wanted : std::min(wanted, integer_at(entry_of(workload), {"replicas"}));
     const std::int64_t count = current == known && can_grow(workload, current) ? wanted : restartable_count(same, current, known);
     if (count <= current) return;
-    add_write(workload, patch_write(same.tree, Value::map({{"spec", Value::map({{"replicas", count}})}}), true),
-              concat({"Scaled ", title_of(workload), " from ", std::to_string(current), " to ", std::to_string(count)}));
+    perform(workload, steps::scale(workload, count),
+            concat({"Scaled ", title_of(workload), " from ", std::to_string(current), " to ", std::to_string(count)}));
   }
 
   const GroupPass& pass_;

@@ -118,6 +118,17 @@ bool describe_versions(const Value& resource, bool is_changing, ClusterStatus& h
   return false;
 }
 
+// An election or a restart stops writes briefly, so the resource is stalled only after its timeout.
+void describe_serving(const Value& serving, const Value& resource, std::string_view now, ClusterStatus& health) {
+  if (serving.text_at("status") != "False" || !health.conditions[0].holds) return;
+  const Value& old = condition_of(resource, "Serving");
+  const std::int64_t time = seconds_of(now).value_or(0);
+  const std::int64_t since = old.text_at("status") == "False" ? seconds_of(old.text_at("lastTransitionTime")).value_or(time) : time;
+  health.conditions[0] = {"Ready", false, std::string(serving.text_at("reason")), std::string(serving.text_at("message"))};
+  Condition& cause = health.conditions[time - since >= timeout_minutes(resource) * 60 ? 2 : 1];
+  if (!health.conditions[2].holds) cause = {cause.type, true, health.conditions[0].reason, health.conditions[0].message};
+}
+
 // These have the form that zookeeper-operator reports.
 void add_endpoints(const Value& resource, const std::vector<ComparedObject>& live, Value& status) {
   const std::string name = names::zookeeper_client(metadata_text(resource, "name"));
@@ -148,6 +159,8 @@ Value resource_status(const Value& resource, const NextStep& step, const std::ve
   ClusterStatus health = health_of(resource, live);
   const bool is_changing = describe_step(step, resource, now, health);
   const bool is_rollback = describe_versions(resource, is_changing, health);
+  Value serving = at(step.serving, resource_title(resource));
+  describe_serving(serving, resource, now, health);
   // Programs that were written for the upstream operators do not know the condition Stalled.
   if (const Condition& stalled = health.conditions[2];
       is_changing && stalled.holds && step.reason != "ApprovalRequired" && !health.own_conditions[2].holds) {
@@ -157,6 +170,8 @@ Value resource_status(const Value& resource, const NextStep& step, const std::ve
   if (resource.text_at("kind") != "ZookeeperCluster") health.own_conditions.push_back({"RollbackInProgress", is_rollback});
   Value status = operator_status(health);
   erase_if(status.find("members")->members(), [](const Member& member) { return member.value.is_null(); });
+  if (serving.is_null()) serving = Value::map({{"type", "Serving"}, {"status", "Unknown"}, {"reason", "NotQueried"}});
+  if (!step.serving.is_null()) status.find("conditions")->push_back(std::move(serving));
   for (Value& one : status.find("conditions")->items()) {
     const Value& old = condition_of(resource, one.text_at("type"));
     const bool starts_failing =

@@ -221,6 +221,7 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
   const std::string& account = value_or_empty(spec.service_account_name);
   hardened::harden_pod(platform, account.empty() ? names::bookie(resource.name) : account, !account.empty(), workload);
   workload.pod_management_policy = "Parallel";  // a bad revision can be replaced by a good one without help
+  workload.partition = 0;
   workload.min_ready_seconds = kBookieRejoinSeconds;
   workload.termination_grace_period_seconds = kBookieGraceSeconds;
   workload.priority_class = platform.bookie_priority;

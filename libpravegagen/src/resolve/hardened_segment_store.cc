@@ -88,6 +88,7 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   workload.claims_when_deleted.clear();  // it has no claims of its own
   workload.claims_when_scaled.clear();
   workload.pod_management_policy = "Parallel";
+  workload.partition = 0;
   workload.termination_grace_period_seconds = kSegmentStoreGraceSeconds;
   workload.priority_class = platform.segment_store_priority;
   workload.pod_annotations = value_or_empty(pravega.segment_store_pod_annotations);

@@ -35,6 +35,9 @@ constexpr AlertRow kCommon[] = {
      "{{ $labels.pod }} is near its memory limit",
      "The container uses {{ $value | humanize1024 }}B of resident memory, more than [[nearly]]% of its [[memory_limit]] limit. It will be "
      "OOM-killed if it reaches the limit."},
+    {"[[Component]]Restarting", "max by (pod) (changes(kube_pod_container_status_restarts_total{[[container]]}[1h])) >= 3", "1m", kWarning,
+     "{{ $labels.pod }} restarts repeatedly",
+     "The server's container has restarted {{ $value }} times in an hour. Run `pravegagen status` to see why it last exited."},
     {"[[Component]]DrainBlocked", "kube_poddisruptionbudget_status_pod_disruptions_allowed{[[budget]]} == 0", "1h", kInfo,
      "The PodDisruptionBudget for the [[subject]] blocks node drains",
      "PodDisruptionBudget [[budget_name]] (maxUnavailable: [[allowed]]) has allowed no evictions for an hour. Nodes that run its ready "

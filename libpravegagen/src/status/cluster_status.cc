@@ -6,6 +6,7 @@
 
 #include "resources/limits.h"
 #include "resources/object_names.h"
+#include "status/server_report.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -33,7 +34,8 @@ std::string listed(std::vector<std::string> names) {
 struct Members {
   std::vector<const ObservedObject*> objects;
   std::vector<const ExpectedWorkload*> expected;
-  std::vector<Finding> shared;  // Findings that concern both a BookkeeperCluster and the PravegaCluster that uses it.
+  std::vector<Finding> shared;        // Findings that concern both a BookkeeperCluster and the PravegaCluster that uses it.
+  bool has_writable_bookies = false;  // The bookies have confirmed that enough of them are writable.
 };
 
 class Judge {
@@ -54,7 +56,9 @@ class Judge {
       }
     }
     for (const ObservedObject* object : members_.objects) {
-      if (object->workload && object->component == Component::zookeeper) add_held_up_members(*object);
+      if (!object->workload || object->component != Component::zookeeper) continue;
+      add_held_up_members(*object);
+      check_quorum(*object);
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
     out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
@@ -65,6 +69,7 @@ class Judge {
     std::stable_sort(out_.findings.begin(), out_.findings.end(),
                      [](const Finding& a, const Finding& b) { return a.trouble.weight > b.trouble.weight; });
     compare_versions();
+    judge_writes();
     conclude();
     return std::move(out_);
   }
@@ -163,6 +168,47 @@ class Judge {
     }
   }
 
+  [[nodiscard]] std::int64_t count_servers(health::State state) const {
+    return std::ranges::count_if(members_.objects, [&](const ObservedObject* one) {
+      return one->pod && one->pod->is_ready && one->component != Component::controller && one->state == state;
+    });
+  }
+
+  void check_quorum(const ObservedObject& set) {
+    const std::int64_t voters = count_servers(health::State::serving);
+    if (count_servers(health::State::down) == 0 || voters * 2 > set.workload->wanted) return;
+    // Members that still start are ready without a quorum, because the next pod would otherwise not be created.
+    const bool is_complete = set.workload->ready >= set.workload->wanted;
+    find(title_of(set.kind, set.name),
+         {is_complete ? Weight::blocks : Weight::waits, "NoQuorum",
+          concat({std::to_string(voters), " of ", std::to_string(set.workload->wanted),
+                  " members vote, so ZooKeeper serves no client; check that the members can resolve and reach each other"})});
+  }
+
+  void judge_writes() {
+    const Component servers = queried_component(out_.cluster);
+    const auto total = std::ranges::find(out_.components, servers, &ComponentStatus::component);
+    if (total == out_.components.end()) return;
+    for (const Finding& finding : out_.findings) {
+      const std::string& reason = finding.trouble.reason;
+      const bool is_storage_full =
+          servers == Component::segment_store && reason == "VolumeFull" && finding.trouble.weight == Weight::blocks;
+      if (reason != "NoQuorum" && reason != "TooFewWritableBookies" && !reason.starts_with("SegmentContainer") && !is_storage_full)
+        continue;
+      out_.writes = {false, reason, finding.object + ": " + finding.trouble.message};
+      return;
+    }
+    if (total->ready == 0 || (servers == Component::zookeeper && total->ready * 2 <= total->wanted)) {
+      out_.writes = {false, "TooFewPods", counted(total->ready, total->wanted, "is", "are") + " ready"};
+      return;
+    }
+    // The log of a ready segment store does not show the segment containers that are still assigned to a stopped one.
+    const bool are_running = count_servers(health::State::serving) >= total->wanted;
+    const bool has_quorum = count_servers(health::State::serving) * 2 > total->wanted;
+    if (servers == Component::zookeeper ? has_quorum : members_.has_writable_bookies && (servers == Component::bookie || are_running))
+      out_.writes.proceed = true;
+  }
+
   // An Event remains for an hour after its cause is fixed. A newer pod shows that the Event is out of date.
   void add_failed_create(const ObservedObject& owner, const FailedCreate& event) {
     const bool is_outdated = std::ranges::any_of(members_.objects, [&](const ObservedObject* other) {
@@ -180,7 +226,10 @@ class Judge {
     }
     const std::string which = names.empty() ? "" : ": " + listed(std::move(names));
     const std::string message = counted(old, object.workload->current, "runs", "run") + " an old revision";
-    if (object.workload->on_delete) {
+    if (object.workload->is_held) {
+      find(title_of(object.kind, object.name),
+           {Weight::waits, "Rolling", message + which + "; a plan replaces them, so if it was interrupted, run `pravegagen apply` again"});
+    } else if (object.workload->on_delete) {
       find(title_of(object.kind, object.name),
            {Weight::blocks, "OnDelete", message + "; the OnDelete strategy updates a pod only when you delete it" + which});
     } else {
@@ -300,27 +349,31 @@ void check_writable_bookies(Members& bookies, std::map<Key, Members>& clusters) 
   const auto health = std::ranges::find_if(bookies.objects, [](const ObservedObject* object) { return object->data.has_value(); });
   if (health == bookies.objects.end()) return;
   const ClusterName& name = (*health)->cluster;
-  std::int64_t writable = -std::ssize((*health)->data->read_only_bookies);
+  std::int64_t possible = -std::ssize((*health)->data->read_only_bookies);  // The count once all pods run.
   std::string_view service;
   for (const ObservedObject* object : bookies.objects) {
     if (!object->workload) continue;
-    writable += object->workload->wanted;
+    possible += object->workload->wanted;
     service = object->service;
   }
-  const auto finding = [&](std::int64_t needed) {
-    return Finding{
-        title_of(name.kind, name.name),
-        {Weight::blocks, "TooFewWritableBookies",
-         concat({"writable bookies: ", std::to_string(std::max<std::int64_t>(writable, 0)), ", but a ledger needs ", std::to_string(needed),
-                 "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"})}};
+  const std::int64_t writable = (*health)->data->writable_bookies.value_or(std::max<std::int64_t>(possible, 0));
+  const auto judge = [&](std::int64_t needed, Members& cluster) {
+    cluster.has_writable_bookies = writable >= needed;
+    if (cluster.has_writable_bookies) return;
+    cluster.shared.push_back(
+        {title_of(name.kind, name.name),
+         {possible < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",
+          concat({"writable bookies: ", std::to_string(writable), ", but a ledger needs ", std::to_string(needed),
+                  possible < needed ? "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"
+                                    : "; writes resume when the stopped bookies are back"})}});
   };
   std::int64_t most = 1;
   for (auto& [key, client] : clusters) {
     const std::int64_t needed = std::get<1>(key) == name.namespace_ ? needed_bookies(client, name, service) : 0;
-    if (needed > 0 && writable < needed) client.shared.push_back(finding(needed));
+    if (needed > 0) judge(needed, client);
     most = std::max(most, needed);
   }
-  if (writable < most) bookies.shared.push_back(finding(most));
+  judge(most, bookies);
 }
 
 }  // namespace

@@ -50,6 +50,13 @@ struct Condition {
   std::string message = {};
 };
 
+// Whether the servers of a cluster can take writes. For a PravegaCluster, this includes its bookies.
+struct Writes {
+  std::optional<bool> proceed = {};  // It is empty if the answer is unknown.
+  std::string reason = {};
+  std::string message = {};
+};
+
 struct ClusterStatus {
   ClusterName cluster;
   std::vector<ComponentStatus> components;
@@ -59,14 +66,13 @@ struct ClusterStatus {
   std::vector<std::string> ready_pods;
   std::vector<std::string> unready_pods;
   std::optional<DataHealth> data;
+  Writes writes;
   std::string current_version;
   std::string target_version;  // empty when no other one is on its way
 
   [[nodiscard]] bool is_ready() const { return conditions.front().holds; }
   [[nodiscard]] bool is_blocked() const { return conditions.back().holds; }
 };
-
-using ObservedObjects = std::map<std::string, ObservedObject>;  // by object_key
 
 // Of the clusters that the expected workloads belong to; without any, of all that there are. By kind, namespace and
 // name.

@@ -70,6 +70,8 @@ Value names_or_null(const std::vector<std::string>& names) {
   return Value(std::move(out));
 }
 
+std::string_view writes_text(const Writes& writes) { return !writes.proceed ? "unknown" : *writes.proceed ? "continue" : "stopped"; }
+
 Value value_of(const ClusterStatus& cluster) {
   Value::List components;
   for (const ComponentStatus& one : cluster.components) {
@@ -95,6 +97,7 @@ Value value_of(const ClusterStatus& cluster) {
                           {"components", Value(std::move(components))},
                           {"findings", Value(std::move(findings))},
                           {"status", operator_status(cluster)}});
+  if (cluster.cluster.kind == "PravegaCluster") out.set("writes", writes_text(cluster.writes));
   if (cluster.data) {
     Value::List bookies;
     for (const std::string& id : cluster.data->read_only_bookies) bookies.push_back(Value(id));
@@ -142,6 +145,10 @@ std::string cluster_statuses_text(std::vector<ClusterStatus> clusters) {
       out.append(std::to_string(one.updated)).append(" up-to-date\n");
     }
     append_data_health(out, cluster);
+    if (const Writes& writes = cluster.writes; cluster.cluster.kind == "PravegaCluster") {
+      out.append("  writes          ").append(writes_text(writes));
+      out.append(writes.reason.starts_with("SegmentContainer") ? " for some segments\n" : "\n");
+    }
     for (const Weight weight : {Weight::blocks, Weight::waits, Weight::note}) append_findings(out, cluster.findings, weight);
   }
   return out;

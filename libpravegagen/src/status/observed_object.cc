@@ -7,6 +7,8 @@
 #include "catalog/secrets.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
+#include "operations/operation.h"
 #include "program/documents.h"
 #include "resources/object_names.h"
 #include "status/server_report.h"
@@ -133,6 +135,7 @@ ObservedWorkload workload_of(const ComparedObject& object) {
   out.is_seen = number_at(tree, "status.observedGeneration") >= number_at(tree, "metadata.generation");
   out.revision = text_at(tree, "status.updateRevision");
   out.on_delete = text_at(tree, "spec.updateStrategy.type") == "OnDelete";
+  out.is_held = out.on_delete && !annotation_text(tree, kHeldAnnotation).empty();
   out.held =
       std::clamp<std::int64_t>(number_at(tree, "spec.updateStrategy.rollingUpdate.partition"), 0, std::max<std::int64_t>(out.wanted, 0));
   if (const Value* pods = member_at(tree, "spec.template")) out.version = version_of(*pods);
@@ -332,6 +335,7 @@ void observe_health(const Value& tree, ObservedObject& out) {
     out.troubles.push_back(
         {Weight::note, "ReadOnly", "bookie " + id.string() + " rejects writes; its disk may be full, or a plan is decommissioning it"});
   });
+  if (tree.find("writableBookies") != nullptr) data.writable_bookies = number_at(tree, "writableBookies");
   data.under_replicated_ledgers = number_at(tree, "underReplicatedLedgers");
   if (data.under_replicated_ledgers > 0) {
     out.troubles.push_back({Weight::note, "UnderReplicated",

@@ -13,6 +13,7 @@
 
 #include "compare/live_objects.h"
 #include "graph/graph.h"
+#include "health/servers.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -41,6 +42,7 @@ struct ObservedWorkload {
   std::int64_t held = 0;   // pods that are kept old on purpose
   bool is_seen = true;     // its controller knows what is wanted now
   bool on_delete = false;  // it never replaces a pod by itself
+  bool is_held = false;    // a plan replaces its pods
   std::string revision;    // of new pods; empty when it is not known
   std::string version;     // of the image, for new pods
 };
@@ -65,6 +67,7 @@ struct FailedCreate {
 struct DataHealth {
   std::vector<std::string> read_only_bookies;
   std::int64_t under_replicated_ledgers = 0;
+  std::optional<std::int64_t> writable_bookies;
 };
 
 // Kubernetes reports a failure to provide these only in an Event.
@@ -80,6 +83,7 @@ struct ObservedObject {
   std::optional<ObservedWorkload> workload;
   std::optional<ObservedPod> pod;
   std::optional<DataHealth> data;
+  health::State state = health::State::unknown;  // The state of a pod's server.
   std::string uid;
   Awaited awaited = Awaited::nothing;
   std::optional<FailedCreate> failed_create;
@@ -89,6 +93,8 @@ struct ObservedObject {
   std::string bookie_address;
   std::int64_t ensemble_size = 0;
 };
+
+using ObservedObjects = std::map<std::string, ObservedObject>;  // by object_key
 
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.
 [[nodiscard]] std::optional<ObservedObject> observed_object(const ComparedObject& object);

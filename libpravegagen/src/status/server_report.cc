@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <charconv>
-#include <map>
-#include <set>
 #include <string>
 #include <utility>
 
+#include "compare/object_shapes.h"
 #include "model/scripts.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
@@ -99,38 +98,44 @@ void observe_disk_usage(std::string_view table, ObservedObject& pod) {
   }
 }
 
-// ZKSegmentContainerMonitor logs its containers every 10 seconds until all of them run, and it logs each start and stop.
-void observe_segment_containers(std::string_view log, ObservedObject& pod) {
-  std::set<std::string_view> missing;
-  std::map<std::string_view, int> failures;
-  for (const std::string_view line : split(log, '\n')) {
-    if (has_phrase(line, "Container Changes: ")) {
-      missing.clear();
-      for (const std::string_view id : split(text_between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));
-      for (const std::string_view id : split(text_between(line, "Current = [", "]"), ',')) missing.erase(trim(id));
-    }
-    missing.erase(text_between(line, " Container ", " has been registered"));
-    // A container that moves to another segment store is unregistered too.
-    --failures[text_between(line, "Stopping Container ", ".")];
-    for (const std::string_view id :
-         {text_between(line, "Starting container ", " failed"), text_between(line, " Container ", " has been unregistered")}) {
-      if (++failures[id] > 0) missing.insert(id);
-    }
+void observe_state(std::string_view state, std::string_view detail, ObservedObject& pod) {
+  using health::State;
+  for (const State one : {State::serving, State::read_only, State::starting, State::failing, State::down}) {
+    if (state == state_text(one)) pod.state = one;
   }
-  for (const auto& [id, count] : failures) {
-    if (count > 1) missing.insert(id);
+  if (pod.state == State::failing) pod.troubles.push_back({Weight::blocks, "SegmentContainerFailing", std::string(detail)});
+  if (pod.state == State::starting) pod.troubles.push_back({Weight::waits, "SegmentContainerStarting", std::string(detail)});
+  if (pod.state != State::down) return;
+  pod.troubles.push_back(
+      pod.component == Component::bookie
+          ? Trouble{Weight::waits, "NotRegistered", "the pod is ready, but clients cannot find or reach its bookie"}
+          : Trouble{Weight::note, "OutsideQuorum",
+                    "the pod is ready, but its server does not vote; check its log and its network, and stop no other member"});
+}
+
+void observe_server_report(const Value& report, ObservedObject& pod) {
+  if (const std::string_view error = report.text_at("error"); !error.empty()) {
+    const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
+    pod.troubles.push_back({Weight::note, "DataHealthUnknown", concat({"cannot check the ", subject, ": ", error})});
   }
-  missing.erase("");
-  if (missing.empty()) return;
-  const std::string ids = join({missing.begin(), missing.end()}, ", ");
-  const std::string advice = has_phrase(log, "CacheFullException")
-                                 ? "their unflushed writes exceed the cache, so increase the segment stores' memory, and "
-                                   "-XX:MaxDirectMemorySize and pravegaservice.cache.size.max if you set them"
-                                 : "the pod's log shows the cause";
-  if (std::ranges::any_of(missing, [&](std::string_view id) { return failures[id] > 1; })) {
-    pod.troubles.push_back({Weight::blocks, "SegmentContainerFailing", "segment containers fail repeatedly (" + ids + "); " + advice});
-  } else {
-    pod.troubles.push_back({Weight::waits, "SegmentContainerStarting", "segment containers are not running yet (" + ids + ")"});
+  if (report.find("state") != nullptr) observe_state(report.text_at("state"), report.text_at("detail"), pod);
+  observe_disk_usage(report.text_at("diskUsage"), pod);
+  if (pod.component != Component::segment_store) {
+    observe_crash_log(report.text_at("log"), pod);
+    return;
+  }
+  if (const std::string_view log = report.text_at("log"); !log.empty()) {
+    health::Server store{pod.name};
+    read_segment_containers(log, store);
+    observe_state(state_text(store.state), store.detail, pod);
+  }
+  const std::string_view settings = report.text_at("settings");
+  pod.bookie_address = text_between(settings, "WAIT_FOR=", "\n");
+  if (pod.bookie_address.empty()) return;
+  pod.ensemble_size = 3;
+  // Pravega prefers the older name.
+  for (const std::string_view option : {"-Dbookkeeper.ensemble.size=", "-Dbookkeeper.bkEnsembleSize="}) {
+    if (has_phrase(settings, option)) pod.ensemble_size = leading_number(settings.substr(settings.rfind(option) + option.size()));
   }
 }
 
@@ -153,24 +158,49 @@ void observe_last_exit(const Value& tree, ObservedObject& pod) {
   }
 }
 
-void observe_server_report(const Value& report, ObservedObject& pod) {
-  if (const std::string_view error = report.text_at("error"); !error.empty()) {
-    pod.troubles.push_back({Weight::note, "DataHealthUnknown", concat({"cannot check the segment containers: ", error})});
+Component queried_component(const ClusterName& cluster) {
+  return cluster.kind == "ZookeeperCluster"    ? Component::zookeeper
+         : cluster.kind == "BookkeeperCluster" ? Component::bookie
+                                               : Component::segment_store;
+}
+
+Value::List health_documents(const ClusterName& cluster, const health::Health& health) {
+  Value::List out;
+  const auto add = [&](std::string_view kind, std::string_view name) -> Value& {
+    const Value metadata = Value::map({{"name", name}, {"namespace", cluster.namespace_}});
+    out.push_back(Value::map({{"apiVersion", "pravegagen.io/v1alpha1"}, {"kind", kind}, {"metadata", metadata}}));
+    return out.back();
+  };
+  const Component component = queried_component(cluster);
+  if (component == Component::bookie && !health.problem.empty()) {
+    add("BookieHealth", cluster.name).set("error", health.problem);
+  } else if (component == Component::bookie) {
+    Value& bookies = add("BookieHealth", cluster.name);
+    Value::List ids;
+    for (const std::string& id : health.read_only_bookies) ids.push_back(id);
+    bookies.set("readOnlyBookies", std::move(ids));
+    if (health.writable_bookies) bookies.set("writableBookies", *health.writable_bookies);
+    bookies.set("underReplicatedLedgers", health.under_replicated_ledgers);
   }
-  observe_disk_usage(report.text_at("diskUsage"), pod);
-  if (pod.component != Component::segment_store) {
-    observe_crash_log(report.text_at("log"), pod);
-    return;
+  for (const health::Server& server : health.servers) {
+    if (server.state != health::State::unknown) {
+      Value& report = add("ServerHealth", server.pod);
+      report.set("state", state_text(server.state));
+      report.set("detail", server.detail);
+    } else if (component == Component::segment_store) {
+      add("ServerHealth", server.pod).set("error", server.detail);
+    } else if (component == Component::zookeeper && out.empty()) {
+      add("ServerHealth", server.pod).set("error", health.problem);
+    }
   }
-  observe_segment_containers(report.text_at("log"), pod);
-  const std::string_view settings = report.text_at("settings");
-  pod.bookie_address = text_between(settings, "WAIT_FOR=", "\n");
-  if (pod.bookie_address.empty()) return;
-  pod.ensemble_size = 3;
-  // Pravega prefers the older name.
-  for (const std::string_view option : {"-Dbookkeeper.ensemble.size=", "-Dbookkeeper.bkEnsembleSize="}) {
-    if (has_phrase(settings, option)) pod.ensemble_size = leading_number(settings.substr(settings.rfind(option) + option.size()));
-  }
+  return out;
+}
+
+bool observe_answer(const ComparedObject& document, ObservedObjects& objects) {
+  if (document.kind != "ServerHealth" || api_group(document.api_version) != "pravegagen.io") return false;
+  const auto pod = objects.find(object_key({"v1", "Pod", document.namespace_, document.name, nullptr, {}}));
+  if (pod != objects.end()) observe_server_report(document.tree, pod->second);
+  return true;
 }
 
 }  // namespace pvg

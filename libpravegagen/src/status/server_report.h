@@ -1,5 +1,4 @@
-// Reads what a server itself reports: its log and the usage of its volumes. The CLI passes them as a document of the kind ServerHealth.
-// The servers have no other interface for a full volume or for a segment container that cannot start.
+// Reads what a server itself reports: its state, its log and the usage of its volumes. They arrive as a document of the kind ServerHealth.
 #pragma once
 
 #include "status/observed_object.h"
@@ -13,6 +12,12 @@ namespace pvg {
 // Adds what the last exit of the server's container shows. `tree` is the Pod.
 void observe_last_exit(const Value& tree, ObservedObject& pod);
 
-void observe_server_report(const Value& report, ObservedObject& pod);
+// Returns the component whose servers answer for a cluster.
+[[nodiscard]] Component queried_component(const ClusterName& cluster);
+// Returns the documents of the kinds BookieHealth and ServerHealth for the answers of these servers.
+[[nodiscard]] Value::List health_documents(const ClusterName& cluster, const health::Health& health);
+
+// If the document has the kind ServerHealth, adds it to its pod and returns true.
+bool observe_answer(const ComparedObject& document, ObservedObjects& objects);
 
 }  // namespace pvg

@@ -79,7 +79,9 @@ class OperatorTest(OperatorCase):
         self.assert_ready()
         self.assertEqual(self.cluster.get(*ZK)["status"]["internalClientEndpoint"], "10.96.0.1:2181")
         self.progress = {}
-        self.assertEqual(self.step(), {"steps": [{"id": "ZookeeperCluster/zk", "state": "done", "origin": "pravegagen"}]})
+        (step,) = self.step()["steps"]
+        self.assertEqual(list(json.loads(step.pop("progress"))), ["health"])
+        self.assertEqual(step, {"id": "ZookeeperCluster/zk", "state": "done", "origin": "pravegagen"})
 
     def test_bookie_scale_down(self):
         def check():

@@ -335,6 +335,20 @@ cases:
     change:
       jvm_memory_bytes_used{namespace="streams",pod="bk-bookie-0",area="heap"}: 1000000000x83 500000000 1000000000x90
     at: 90m
+  - name: containers restart repeatedly, or only twice, or did so long ago
+    change:
+      kube_pod_container_status_restarts_total{namespace="streams",pod="zk-0",container="zookeeper"}: 0x70 1x5 2x5 3x100
+      kube_pod_container_status_restarts_total{namespace="streams",pod="zk-1",container="zookeeper"}: 0x70 1x5 2x100
+      kube_pod_container_status_restarts_total{namespace="streams",pod="zk-2",container="zookeeper"}: 0 1 2 3x180
+      kube_pod_container_status_restarts_total{namespace="streams",pod="bk-bookie-0",container="bookie"}: 0x70 1x5 2x5 3x100
+      kube_pod_container_status_restarts_total{namespace="streams",pod="pv-pravega-segment-store-0",container="pravega-segmentstore"}: 9x70 10 11 12 13x100
+      kube_pod_container_status_restarts_total{namespace="streams",pod="pv-pravega-controller-6d4b75cb6d-hwj4x",container="pravega-controller"}: 0x70 1 2 3x100
+    at: 90m
+    fires:
+      ZookeeperRestarting: [{labels: {pod: zk-0}, values: {$value: 3}}]
+      BookieRestarting: [{labels: {pod: bk-bookie-0}, values: {$value: 3}}]
+      SegmentStoreRestarting: [{labels: {pod: pv-pravega-segment-store-0}, values: {$value: 4}}]
+      ControllerRestarting: [{labels: {pod: pv-pravega-controller-6d4b75cb6d-hwj4x}, values: {$value: 3}}]
   - name: containers are near their limits
     change:
       container_memory_rss{namespace="streams",pod="zk-0",container="zookeeper"}: 2000000000x180

@@ -1,6 +1,8 @@
 """Bookies with their cookies and read-only state, and the ledgers that they store."""
 
-from .objects import PVC, at, has_condition
+from .objects import PVC, at
+
+RECOVERY_DELAY_SECONDS = 600
 
 
 def pod_of(bookie):
@@ -10,9 +12,11 @@ def pod_of(bookie):
 class BookKeeper:
     """A bookie's ID consists of its pod's name and its journal's UID, so a bookie with empty volumes has a new ID."""
 
-    def __init__(self, cluster):
+    def __init__(self, cluster, replication=2, ensemble_size=3):
         self.cluster = cluster
-        self.replication = 2  # The number of bookies that are certain to have an entry: the ack quorum.
+        self.ensemble_size = ensemble_size  # The number of writable bookies that a writer needs.
+        self.missing_since = {}  # The time at which the auditor missed a bookie.
+        self.replication = replication  # The number of bookies that are certain to have an entry: the ack quorum.
         self.ledgers = set()  # Each ledger is the frozenset of the bookies that store it.
         self.volumes = {}  # The UID of each PVC, by bookie and PVC name.
         self.processes = {}  # The UID of the pod that last ran each bookie.
@@ -39,10 +43,10 @@ class BookKeeper:
 
     def running(self):
         pods = ((bookie, uid, self.cluster.get("Pod", pod_of(bookie))) for bookie, uid in self.processes.items())
-        return {bookie for bookie, uid, pod in pods if pod and pod.uid == uid and has_condition(pod, "Ready")}
+        return {bookie for bookie, uid, pod in pods if pod and pod.uid == uid and self.cluster.is_running(pod)}
 
     def writable(self):
-        return self.running() - self.read_only
+        return {bookie for bookie in self.running() - self.read_only if pod_of(bookie) not in self.cluster.impaired_pods}
 
     def intact(self):
         """Returns the bookies whose volumes all exist."""
@@ -55,13 +59,27 @@ class BookKeeper:
     def write_ledgers(self):
         """Creates a ledger on every writable bookie, as clients do continuously."""
         bookies = sorted(self.writable())
-        if len(bookies) >= self.replication:
+        if len(bookies) >= self.ensemble_size:
             self.ledgers.update(frozenset((bookies * 2)[i:i + self.replication]) for i in range(len(bookies)))
+
+    def lost(self):
+        return {bookie for bookie, time in self.missing_since.items() if self.cluster.seconds >= time + RECOVERY_DELAY_SECONDS}
+
+    def under_replicated(self):
+        """Returns the ledgers that the auditor has marked. It ignores a missing bookie during lostBookieRecoveryDelay."""
+        lost = self.lost()
+        return {ledger for ledger in self.ledgers if ledger & lost}
+
+    def audit(self):
+        self.missing_since = {bookie: self.missing_since.get(bookie, self.cluster.seconds) for bookie in self.volumes.keys() - self.running()}
+        if self.missing_since and self.under_replicated():
+            self.recover(self.lost())
 
     def make_read_only(self, pod_name):
         # BookKeeper 4.14, which pravega/bookkeeper contains, has no API for this.
         pod = self.cluster.get("Pod", pod_name)
         if pod and "apache/bookkeeper" in pod["spec"]["containers"][0]["image"]:
+            self.cluster.before_drain(pod_name)
             self.read_only |= self.ids_of(pod_name) & self.running()
 
     def recover(self, sources):

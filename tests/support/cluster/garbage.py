@@ -1,7 +1,7 @@
 """The garbage collector, PVC protection, and the end of a pod's grace period."""
 
 from .api_server import PVC_PROTECTION
-from .objects import is_deleting, merged, server_of
+from .objects import claims_of, is_deleting, merged, server_of
 
 
 def dependents(cluster, owner):
@@ -11,7 +11,7 @@ def dependents(cluster, owner):
 def finalize(cluster, obj, finalizer):
     """Does the work of a built-in finalizer, and returns whether it is complete."""
     if finalizer == PVC_PROTECTION:
-        return not any(obj.name in cluster.mounts.get(pod.uid, ()) and "nodeName" in pod["spec"] for pod in cluster.all("Pod"))
+        return not any(obj.name in (*cluster.mounts.get(pod.uid, ()), *claims_of(pod)) and "nodeName" in pod["spec"] for pod in cluster.all("Pod"))
     if finalizer == "orphan":
         for one in dependents(cluster, obj):
             owners = [owner for owner in one["metadata"]["ownerReferences"] if owner["uid"] != obj.uid]
@@ -27,7 +27,7 @@ def finalize(cluster, obj, finalizer):
 def collect_garbage(cluster):
     for key in [key for key, obj in cluster.objects.items() if is_deleting(obj)]:
         obj = cluster.objects[key]
-        if all(finalize(cluster, obj, finalizer) for finalizer in obj["metadata"].get("finalizers", ())):
+        if obj.uid not in cluster.lost_pods and all(finalize(cluster, obj, finalizer) for finalizer in obj["metadata"].get("finalizers", ())):
             if obj["kind"] == "Pod" and server_of(obj) == "zookeeper":
                 cluster.ensemble_of(obj.name).stop(obj)
             cluster.remove(obj)

@@ -31,8 +31,14 @@ def store_size(cluster, script, tick=LAST_TICK):
 
 def drain(cluster, script, tick):
     bookkeeper, pod = cluster.bookkeeper, pod_in(script)
+    own = bookkeeper.ids_of(pod)
+    # The scripts of released commits have neither this check nor the undo.
+    if "would remain" in script and own & bookkeeper.writable():
+        require(len(bookkeeper.writable() - own) >= bookkeeper.ensemble_size, f"too few writable bookies would remain without {pod}")
     bookkeeper.make_read_only(pod)
-    require(tick < LAST_TICK or bookkeeper.recover(bookkeeper.ids_of(pod)), f"Cannot copy the ledgers of {pod}")
+    if tick >= LAST_TICK and not bookkeeper.recover(own):
+        bookkeeper.read_only -= own if "undo()" in script else set()
+        raise JobError(f"Cannot copy the ledgers of {pod}")
     return True
 
 
@@ -61,9 +67,10 @@ def restore(cluster, script, tick):
     return True
 
 
-def await_replication(cluster, _script, _tick):
-    # Autorecovery ignores a bookie that is only stopped, as it does during lostBookieRecoveryDelay.
-    return cluster.bookkeeper.recover(cluster.bookkeeper.volumes.keys() - cluster.bookkeeper.intact())
+def await_replication(cluster, _script, tick):
+    is_replicated = not cluster.bookkeeper.under_replicated()
+    require(is_replicated or tick < 3 * LAST_TICK, "Autorecovery has not re-replicated these ledgers")
+    return is_replicated
 
 
 def check_replacement(cluster, script, _tick):
@@ -121,6 +128,9 @@ def run_job(cluster, job):
             cluster.delete("Job", job.name)
         return
     if is_deleting(job) or job.name in cluster.rejected_pods or job.uid in cluster.foreign:
+        return
+    if "missing" in job["spec"]["template"]["spec"]["containers"][0].get("image", ""):
+        cluster.set_status(job, {"active": 1, "ready": 0})
         return
     ticks = cluster.job_ticks[job.uid] = cluster.job_ticks.get(job.uid, 0) + 1
     job = cluster.set_status(job, {"active": 1, "ready": 1, "startTime": at(job, "status", "startTime") or cluster.now()})

@@ -8,6 +8,7 @@ import yaml
 from .api_server import REASONS, ApiError
 from .jsonpath import expand
 from .objects import PVC, at, has_condition, json_patched, merged, to_json
+from .queries import is_query
 
 KINDS = ("StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "ServiceAccount", PVC, "Job", "Pod", "Secret", "Event", "Role",
          "RoleBinding", "ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "HorizontalPodAutoscaler", "PodMonitor", "PrometheusRule",
@@ -18,7 +19,7 @@ TYPES = {kind.lower() + ending: kind for kind in KINDS for ending in ("", "s")} 
     "pvc": PVC, "netpol": "NetworkPolicy", "networkpolicies": "NetworkPolicy", "hpa": "HorizontalPodAutoscaler"}
 SHORT_FLAGS = {"n": "namespace", "o": "output", "f": "filename", "l": "selector", "p": "patch", "c": "container"}
 VALUE_FLAGS = {*SHORT_FLAGS.values(), "context", "kubeconfig", "raw", "type", "field-manager", "field-selector", "dry-run", "cascade", "grace-period",
-               "replicas", "current-replicas", "for", "timeout", "tail", "request-timeout", "patch-file"}
+               "replicas", "current-replicas", "for", "timeout", "tail", "since", "request-timeout", "patch-file"}
 SWITCHES = {"server-side", "force-conflicts", "ignore-not-found", "show-managed-fields", "minify", "local", "overwrite", "force", "wait"}
 WRITES = ("apply", "replace", "delete", "patch", "scale", "exec", "annotate", "label", "rollout")
 
@@ -67,6 +68,7 @@ class Command:
                 self.arguments.append(word)
         self.verb = self.arguments.pop(0)
         self.is_write = self.verb in WRITES and not self.flags.keys() & {"dry-run", "local"} and self.arguments[:1] != ["status"]
+        self.is_write &= not is_query(self.remote)
 
 
 class Kubectl:
@@ -261,9 +263,20 @@ class Call:
         else:
             raise NotImplementedError(f"kubectl {self.command.line}")
 
+    def query(self, **query):
+        answer = self.cluster.read({"apiVersion": "v1", "kind": "Pod", "name": self.arguments[0], "query": query})
+        if "output" not in answer:
+            raise ApiError(answer["code"], answer["message"])
+        return answer["output"]
+
     def run_logs(self):
+        if "since" in self.flags:
+            return self.query(container=self.flags["container"])
         (job,) = self.find(*self.targets()[0])
         return self.cluster.job_results.get(job.uid, (0, ""))[1] + "\n"
 
     def run_exec(self):
+        if is_query(self.command.remote):
+            return self.query(command=self.command.remote)
         self.send("exec", "Pod", self.arguments[0].rpartition("/")[2], command=self.command.remote)
+        return ""

@@ -38,7 +38,7 @@ class Library(subprocess.Popen):
             output = self.call(action, inputs, live, **options)
             if not (reads := output.get("reads")):
                 return output
-            known_reads += [read for read in reads if "dryRun" not in read]
+            known_reads += [read for read in reads if not read.keys() & {"dryRun", "query"}]
 
 
 def perform_write(cluster, write):

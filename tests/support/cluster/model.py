@@ -1,5 +1,6 @@
 """The cluster: an API server, its controllers and servers, and the requests that clients send."""
 
+from . import queries
 from .api_server import ApiError, ApiServer, check_preconditions
 from .bookkeeper import BookKeeper
 from .garbage import collect_garbage
@@ -10,6 +11,7 @@ from .workloads import run_workload, update_status
 from .zookeeper import Ensemble
 
 TICK_SECONDS = 10
+NODE_GRACE_SECONDS = 40  # A pod on a lost node keeps its condition Ready for this long.
 
 
 class Cluster(ApiServer):
@@ -28,8 +30,15 @@ class Cluster(ApiServer):
         self.foreign = set()  # The UIDs of other users' objects, and of the pods and PVCs of their workloads. Their servers are not modeled.
         self.acquired = set()  # The UIDs of the objects that were foreign until one of our pods or an unavoidable write took them.
         self.log = lambda line: None
+        self.before_update = lambda workload, pod: None  # It is called before a rolling update deletes a pod.
+        self.before_drain = lambda pod_name: None  # It is called before a Job makes a bookie read-only.
         # Tests set the remaining attributes to inject faults.
         self.failed_pods = {}  # The time of recovery, by pod UID.
+        self.lost_pods = {}  # The time at which the node of a failed pod was lost, by pod UID.
+        # The time of recovery, by pod name. The pod is ready, but a bookie has a full disk, a ZooKeeper member is outside the quorum, and
+        # a segment store lacks a segment container.
+        self.impaired_pods = {}
+        self.forbids_queries = False
         self.failing_jobs = ()  # Jobs whose names end with one of these fail.
         self.rejected_pods = set()  # These pods, and the pods of these Jobs, are not created.
         self.holds_pods = False  # No pod starts.
@@ -43,9 +52,7 @@ class Cluster(ApiServer):
             self.acquired.add(obj.uid)
 
     def discard_data(self):
-        replication = self.bookkeeper.replication
-        self.bookkeeper, self.ensembles = BookKeeper(self), {}
-        self.bookkeeper.replication = replication
+        self.bookkeeper, self.ensembles = BookKeeper(self, self.bookkeeper.replication, self.bookkeeper.ensemble_size), {}
 
     def ensemble_of(self, pod_name):
         name = pod_name.rpartition("-")[0]
@@ -66,6 +73,27 @@ class Cluster(ApiServer):
         self.set_status(pod, waiting_status(pod, "CrashLoopBackOff"))
         self.refresh_statuses()
 
+    def lose_node_of(self, name, seconds=float("inf")):
+        """Stops the server of a pod. Until the node returns, no kubelet updates the pod or completes its deletion."""
+        uid = self.require("Pod", name).uid
+        self.failed_pods[uid], self.lost_pods[uid] = self.seconds + seconds, self.seconds
+
+    def is_running(self, pod):
+        return has_condition(pod, "Ready") and pod.uid not in self.lost_pods
+
+    def recovery_times(self):
+        return [*self.failed_pods.values(), *self.impaired_pods.values()]
+
+    def end_faults(self):
+        self.failed_pods = {uid: end for uid, end in self.failed_pods.items() if end > self.seconds and uid in self.uids("Pod").values()}
+        # The server of a pod starts again when its node returns.
+        for pod in self.all("Pod") if self.lost_pods else ():
+            has_returned = pod.uid in self.lost_pods and pod.uid not in self.failed_pods
+            if has_returned or self.seconds >= self.lost_pods.get(pod.uid, self.seconds) + NODE_GRACE_SECONDS:
+                self.set_status(pod, {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]})
+        self.lost_pods = {uid: start for uid, start in self.lost_pods.items() if uid in self.failed_pods}
+        self.impaired_pods = {name: end for name, end in self.impaired_pods.items() if end > self.seconds}
+
     def lose_pod(self, name):
         """Deletes a pod, which is not recreated while its name is in rejected_pods."""
         self.rejected_pods.add(name)
@@ -81,13 +109,14 @@ class Cluster(ApiServer):
         """Moves every controller one step, and returns whether anything changed."""
         version = self.version
         self.seconds += seconds
+        self.end_faults()
         collect_garbage(self)
-        self.failed_pods = {uid: end for uid, end in self.failed_pods.items() if end > self.seconds and uid in self.uids("Pod").values()}
         bind_volumes(self)
         started = start_pods(self)
         for workload in self.workloads():
             run_workload(self, workload, started)
         self.bookkeeper.write_ledgers()
+        self.bookkeeper.audit()
         for job in self.all("Job"):
             run_job(self, job)
         return self.version != version
@@ -108,6 +137,8 @@ class Cluster(ApiServer):
         try:
             if request.get("dryRun"):
                 return self.apply(request["dryRun"], "pravegagen", dry_run=True)
+            if request.get("query"):
+                return {"output": queries.answer(self, self.require(kind, request["name"]), request["query"])}
             if kind in (self.forbidden_objects if request.get("name") else self.forbidden_kinds):
                 raise ApiError(403, f"{kind.lower()}s is forbidden")
             if request.get("name"):

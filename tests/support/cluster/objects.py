@@ -114,6 +114,10 @@ def claim_names(workload, pod_name):
     return tuple(f"{claim['metadata']['name']}-{pod_name}" for claim in workload["spec"].get("volumeClaimTemplates") or ())
 
 
+def claims_of(pod):
+    return [volume["persistentVolumeClaim"]["claimName"] for volume in pod["spec"].get("volumes") or () if volume.get("persistentVolumeClaim")]
+
+
 def server_of(obj):
     """Returns the name of the main container of a pod, a workload or a Job."""
     return obj["spec"].get("template", obj)["spec"]["containers"][0]["name"]

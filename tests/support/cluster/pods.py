@@ -73,7 +73,7 @@ def start_pods(cluster):
     """Returns the names of the pods that have become ready."""
     started = set()
     for pod in cluster.all("Pod"):
-        if has_condition(pod, "Ready") or is_deleting(pod):
+        if has_condition(pod, "Ready") or is_deleting(pod) or pod.uid in cluster.lost_pods:
             continue
         if "nodeName" not in pod["spec"]:
             schedule(cluster, pod)

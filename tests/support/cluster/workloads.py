@@ -1,6 +1,6 @@
 """The StatefulSet controller. It also runs Deployments, which it treats as parallel StatefulSets without volumes."""
 
-from .objects import PVC, Stored, at, claim_names, is_deleting, is_ready, merged, ordinal, pod_names
+from .objects import PVC, Stored, at, claim_names, claims_of, is_deleting, is_ready, merged, ordinal, pod_names
 from .pods import schedule
 
 
@@ -46,7 +46,9 @@ def create_pod(cluster, workload, name):
     metadata = {"name": name, "namespace": workload["metadata"]["namespace"], "ownerReferences": owner_references(workload),
                 "labels": {**template["metadata"]["labels"], "controller-revision-hash": revision}}
     containers = [{"name": one["name"], "image": one["image"]} for one in template["spec"]["containers"]]
-    pod = create_for(cluster, workload, "Pod", metadata, {"containers": containers})
+    volumes = [{"persistentVolumeClaim": {"claimName": claim}} for claim in (*claim_names(workload, name), *claims_of(template))]
+    spec = {"containers": containers, "volumes": volumes, "subdomain": workload["spec"].get("serviceName")}
+    pod = create_for(cluster, workload, "Pod", metadata, {key: value for key, value in spec.items() if value})
     cluster.mounts[pod.uid] = claim_names(workload, name)
     schedule(cluster, pod)
 
@@ -85,6 +87,7 @@ def manage_pods(cluster, workload):
     if any(pod.revision != workload.revision for pod in pods):
         outdated = next_pod_to_update(workload, [cluster.get("Pod", name) for name in names], cluster.mounts)
         if outdated:
+            cluster.before_update(workload, outdated)
             cluster.delete("Pod", outdated.name)
 
 

@@ -11,7 +11,7 @@ class Ensemble:
         self.stored_size = None
 
     def serving(self):
-        return {name for name in self.members if has_condition(self.cluster.get("Pod", name), "Ready")}
+        return {name for name in self.members if self.cluster.is_running(self.cluster.get("Pod", name))} - self.cluster.impaired_pods.keys()
 
     def has_quorum(self):
         return 2 * len(self.serving()) > len(self.members)
@@ -33,10 +33,11 @@ class Ensemble:
         """Returns False while the script waits for a quorum."""
         publishes_unready = at(self.cluster.get("Service", f"{self.name}-headless"), "spec", "publishNotReadyAddresses")
         # The script does nothing if the headless Service has no address.
-        if not self.serving() and not (publishes_unready and any(self.cluster.get("Pod", name) for name in self.members)):
+        pods = [pod for name in self.members if (pod := self.cluster.get("Pod", name))]
+        if not any(publishes_unready or has_condition(pod, "Ready") for pod in pods):
             return True
         if not self.has_quorum():
             return False
         self.stored_size = size
-        self.members = self.serving() | {name for name in self.members if ordinal(name) < size}
+        self.members = {name for name in self.members if ordinal(name) < size or self.cluster.is_running(self.cluster.get("Pod", name))}
         return True

@@ -47,7 +47,7 @@ constexpr std::string_view kReady = "{phase: Running, conditions: [{type: Ready,
 ClusterStatus only(const ObservedObjects& objects, const std::vector<ExpectedWorkload>& expected = {}) {
   std::vector<ClusterStatus> all = cluster_statuses(objects, expected);
   EXPECT_EQ(all.size(), 1U);
-  return all.empty() ? ClusterStatus{{}, {}, {}, {{"Ready"}}, {}, {}, {}, {}, {}, {}} : std::move(all.front());
+  return all.empty() ? ClusterStatus{{}, {}, {}, {{"Ready"}}, {}, {}, {}, {}, {}, {}, {}} : std::move(all.front());
 }
 
 std::string first_reason(const ClusterStatus& status) { return status.findings.empty() ? "" : status.findings.front().trouble.reason; }

@@ -1,4 +1,4 @@
-#include "plan/live_state.h"
+#include "health/live_state.h"
 
 #include <algorithm>
 #include <charconv>
@@ -48,7 +48,7 @@ bool runs_the_same(const Value& one, const Value& other) {
 // Whether the last pods of an upgrade can still be starting.
 bool has_unproven_version(const ComparedObject& set, const std::vector<ComparedObject>& live, const Pods& pods) {
   const Value record = change::find_record(set, live);
-  return record.is_null() ? pods.ready == 0 : record.find("upgradingTo") != nullptr;
+  return record.is_null() ? pods.ready == 0 : record.find("upgradingTo") != nullptr || change::has_never_started(set, live);
 }
 
 std::string counted(std::int64_t some, std::int64_t all, std::string_view what) {

@@ -1,4 +1,4 @@
-#include "plan/live_query.h"
+#include "health/live_query.h"
 
 #include <algorithm>
 #include <utility>

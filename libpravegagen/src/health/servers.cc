@@ -1,0 +1,223 @@
+#include "health/servers.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "resources/object_names.h"
+#include "text/trim.h"
+#include "value/reader.h"
+
+namespace pvg::health {
+
+namespace {
+
+constexpr std::string_view kQueries =
+#include "shell/server-queries.sh.inc"
+    ;
+
+std::string address_of(const Server& server) { return server.service.empty() ? server.pod : concat({server.pod, ".", server.service}); }
+
+bool is_up(const Server& server) { return server.state == State::serving || server.state == State::read_only; }
+
+// If the API server cannot reach the node, its error quotes a URL that contains the whole script.
+std::string without_script(std::string error) {
+  const std::size_t start = std::min(error.find("?command="), error.size());
+  return error.erase(start, error.find('"', start) - start);
+}
+
+// One server answers for all of them. A pod remains ready for a while if its node is lost or cut off, and it then cannot answer or sees no
+// other server. So several are tried, and the one that sees the most servers counts.
+Health ask_any(std::string_view container, std::string_view function, void (*read)(std::string_view, Health&), const Ask& ask,
+               const std::vector<Server>& servers) {
+  constexpr std::size_t kAttempts = 3;
+  Query query{{}, container, {"bash", "-c", concat({trim(kQueries), "\n", function, " \"$@\""}), "query"}};
+  for (const Server& server : servers) query.command.push_back(address_of(server));
+  const auto rank = [](const Health& one) { return one.is_reachable ? std::ranges::count_if(one.servers, is_up) : -1; };
+  Health best{servers, "no pod is ready"};
+  for (std::size_t i = 0; i < std::min(kAttempts, servers.size()); ++i) {
+    query.pod = servers[i].pod;
+    const Reply reply = ask(query);
+    if (reply.is_pending) return {servers, "no answer yet", true};
+    Health answer{servers, reply.error.empty() ? "" : concat({query.pod, ": ", without_script(reply.error)}), false, reply.error.empty()};
+    if (answer.is_reachable) read(reply.output, answer);
+    const bool is_reliable = is_up(answer.servers[i]) && rank(answer) * 2 > std::ssize(servers);
+    if (i == 0 || rank(answer) > rank(best)) best = std::move(answer);
+    if (is_reliable) break;
+  }
+  return best;
+}
+
+// Returns a null value unless the line is one JSON value.
+Value parsed_line(std::string_view line) {
+  std::vector<Document> documents;
+  Diagnostics problems;
+  if (line.starts_with('{') || line.starts_with('[')) read_documents({"", concat({R"({"a":)", line, "}"})}, 0, documents, problems);
+  return problems.has_errors() || documents.empty() ? Value() : at(documents.front().root, "a");
+}
+
+// The ID of a bookie starts with the name of its pod, unless the bookie advertises another address.
+bool lists_bookie(const Value& ids, std::string_view pod) {
+  return std::ranges::any_of(members(ids), [&](const Member& id) {
+    return id.key.starts_with(pod) && std::string_view(id.key).find_first_of("-.:", pod.size()) == pod.size();
+  });
+}
+
+void read_bookies(std::string_view output, Health& health) {
+  constexpr std::size_t kLists = 3;
+  std::vector<std::string_view> lines = split(output, '\n');
+  lines.resize(std::max(lines.size(), kLists));
+  const Value read_only = parsed_line(lines[0]);
+  // BookKeeper uses the status 404 both for an empty list and for an error, so only this text identifies the empty list.
+  const Value ledgers = lines[1].starts_with("No under replicated ledgers found") ? Value(Value::List()) : parsed_line(lines[1]);
+  const Value writable = parsed_line(lines[2]);
+  if (!read_only.is_map() || !ledgers.is_list()) {
+    health.problem = "the bookie cannot list the other bookies and the under-replicated ledgers";
+    return;
+  }
+  for (const Member& id : members(read_only)) health.read_only_bookies.emplace_back(id.key);
+  health.under_replicated_ledgers = std::ssize(items(ledgers));
+  if (!writable.is_map()) {
+    for (Server& server : health.servers) server.state = lists_bookie(read_only, server.pod) ? State::read_only : State::unknown;
+    return;
+  }
+  health.writable_bookies = std::ssize(members(writable));
+  const auto is_listed = [&](const Server& one) { return lists_bookie(read_only, one.pod) || lists_bookie(writable, one.pod); };
+  if (std::ranges::none_of(health.servers, is_listed) && !(read_only.empty() && writable.empty())) {
+    health.is_reachable = false;
+    return;
+  }
+  for (Server& server : health.servers) {
+    const bool is_silent = std::find(lines.begin() + kLists, lines.end(), address_of(server)) != lines.end();
+    const bool is_writable = lists_bookie(writable, server.pod);
+    server.state = is_silent || !is_listed(server) ? State::down : is_writable ? State::serving : State::read_only;
+    if (is_silent && is_writable) --*health.writable_bookies;
+  }
+}
+
+void read_members(std::string_view output, Health& health) {
+  const std::vector<std::string_view> lines = split(output, '\n');
+  for (Server& member : health.servers) {
+    for (const State state : {State::serving, State::down}) {
+      if (std::ranges::count(lines, concat({member.pod, "=", state_text(state)})) > 0) member.state = state;
+    }
+  }
+  health.is_reachable = std::ranges::count(health.servers, State::unknown, &Server::state) < std::ssize(health.servers);
+  if (!health.is_reachable) health.problem = "the output of the query is not valid";
+}
+
+void ask_segment_stores(const Ask& ask, Health& health) {
+  health.problem = "no pod is ready";
+  for (Server& store : health.servers) {
+    Reply reply = ask({store.pod, names::kSegmentStoreContainer});
+    health.is_pending = health.is_pending || reply.is_pending;
+    if (reply.error.empty() && !reply.is_pending) {
+      health.is_reachable = true;
+      read_segment_containers(reply.output, store);
+    } else {
+      health.problem = concat({store.pod, ": ", reply.error});
+      store.detail = std::move(reply.error);
+    }
+  }
+  if (health.is_reachable) health.problem.clear();
+}
+
+// Returns an empty text if one of the delimiters is missing.
+std::string_view between(std::string_view text, std::string_view before, std::string_view after) {
+  const std::size_t start = text.find(before);
+  const std::size_t end = start == std::string_view::npos ? start : text.find(after, start + before.size());
+  return end == std::string_view::npos ? std::string_view() : text.substr(start + before.size(), end - start - before.size());
+}
+
+}  // namespace
+
+std::string_view state_text(State state) {
+  constexpr auto kTexts = std::to_array<std::string_view>({"unknown", "serving", "read-only", "starting", "failing", "down"});
+  return kTexts.at(static_cast<std::size_t>(state));
+}
+
+Value query_value(const Query& query) {
+  Value::List words;
+  for (const std::string& word : query.command) words.push_back(word);
+  if (!words.empty()) return Value::map({{"container", query.container}, {"command", std::move(words)}});
+  for (const std::string_view phrase : kLogPhrases) words.push_back(phrase);
+  return Value::map({{"container", query.container}, {"sinceSeconds", kLogSeconds}, {"contains", std::move(words)}});
+}
+
+Health ask_servers(Component component, std::vector<Server> servers, const Ask& ask) {
+  if (component == Component::bookie) return ask_any(names::kBookieContainer, "query_bookies", read_bookies, ask, servers);
+  if (component == Component::zookeeper) return ask_any(names::kZookeeperContainer, "query_members", read_members, ask, servers);
+  Health out{std::move(servers)};
+  ask_segment_stores(ask, out);
+  return out;
+}
+
+std::string why_needed(const Health& health, std::string_view pod, std::int64_t ensemble_size) {
+  if (!health.problem.empty()) return "Cannot query the servers: " + health.problem;
+  const auto own = std::ranges::find(health.servers, pod, &Server::pod);
+  const State state = own == health.servers.end() ? State::serving : own->state;
+  std::int64_t writable = 0;
+  for (const Server& other : health.servers) {
+    if (other.pod == pod) continue;
+    // A rollout can be the fix for segment containers that fail. It continues only while its new pods do not fail too.
+    const bool awaits_fix = state == State::failing && other.state == State::failing && other.is_outdated;
+    if (!is_up(other) && !awaits_fix)
+      return concat({"Pod ", other.pod, " is ready, but the state of its server is ", state_text(other.state)});
+    if (other.state == State::serving) ++writable;
+  }
+  if (state == State::down) return {};
+  if (health.under_replicated_ledgers > 0) return "Under-replicated ledgers: " + std::to_string(health.under_replicated_ledgers);
+  // A cluster without a spare bookie cannot avoid a pause, and its plan says so.
+  const std::int64_t needed = std::min<std::int64_t>(ensemble_size, std::ssize(health.servers) - 1);
+  if (state != State::serving || writable >= needed) return {};
+  return concat({"A ledger needs ", std::to_string(ensemble_size), " writable bookies, but only ", std::to_string(writable),
+                 " would remain without ", pod});
+}
+
+// ZKSegmentContainerMonitor logs its containers every 10 seconds until all of them run, and it logs each start and stop.
+void read_segment_containers(std::string_view log, Server& store) {
+  std::set<std::string_view> missing;
+  std::map<std::string_view, int> failures;
+  for (const std::string_view line : split(log, '\n')) {
+    if (line.find("Container Changes: ") != std::string_view::npos) {
+      missing.clear();
+      for (const std::string_view id : split(between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));
+      for (const std::string_view id : split(between(line, "Current = [", "]"), ',')) missing.erase(trim(id));
+    }
+    missing.erase(between(line, " Container ", " has been registered"));
+    // A container that moves to another segment store is unregistered too.
+    --failures[between(line, "Stopping Container ", ".")];
+    for (const std::string_view id :
+         {between(line, "Starting container ", " failed"), between(line, " Container ", " has been unregistered")}) {
+      if (++failures[id] > 0) missing.insert(id);
+    }
+  }
+  failures.erase("");
+  bool fails = false;
+  for (const auto& [id, count] : failures) {
+    if (count > 1) missing.insert(id);
+    fails = fails || count > 1;
+  }
+  missing.erase("");
+  store.state = fails ? State::failing : missing.empty() ? State::serving : State::starting;
+  if (missing.empty()) return;
+  store.detail = concat(
+      {"segment containers ", fails ? "fail repeatedly (" : "are not running yet (", join({missing.begin(), missing.end()}, ", "), ")"});
+  if (!fails) return;
+  store.detail += log.find("CacheFullException") == std::string_view::npos
+                      ? "; the pod's log shows the cause"
+                      : "; their unflushed writes exceed the cache, so increase the segment stores' memory, and -XX:MaxDirectMemorySize "
+                        "and pravegaservice.cache.size.max if you set them";
+}
+
+std::string relevant_lines(std::string_view log) {
+  std::string out;
+  for (const std::string_view line : split(log, '\n')) {
+    if (std::ranges::any_of(kLogPhrases, [&](std::string_view phrase) { return line.find(phrase) != std::string_view::npos; }))
+      out.append(line).append("\n");
+  }
+  return out;
+}
+
+}  // namespace pvg::health

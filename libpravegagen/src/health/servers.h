@@ -1,0 +1,84 @@
+// The state of the servers according to their own answers. A pod is ready long before and after its server serves. The functions ask_* and
+// parse_* in shell/plan-functions.sh are the same logic for scripts.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "graph/graph.h"
+#include "value/value.h"
+
+namespace pvg::health {
+
+// A segment store tries to start a missing segment container every 10 seconds, so this period contains three attempts.
+inline constexpr std::int64_t kLogSeconds = 35;
+inline constexpr auto kLogPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException"});
+
+// Requests the output of a command that changes nothing. Without a command, it requests the recent log lines with one of kLogPhrases.
+struct Query {
+  std::string pod;
+  std::string_view container;
+  std::vector<std::string> command = {};
+};
+
+struct Reply {
+  std::string output = {};
+  std::string error = {};
+  bool is_pending = false;  // The client has not received the query yet.
+};
+
+using Ask = std::function<Reply(const Query&)>;
+
+enum class State : std::uint8_t {
+  unknown,
+  serving,
+  read_only,  // A bookie rejects writes.
+  starting,   // Some segment containers of a segment store do not run yet.
+  failing,    // Some of them fail repeatedly.
+  down,       // A bookie is unregistered or unreachable, or a ZooKeeper member is outside the quorum.
+};
+[[nodiscard]] std::string_view state_text(State state);
+
+// A ready pod.
+struct Server {
+  std::string pod;
+  std::string service = {};  // The headless Service under which other pods resolve its name. It can be empty.
+  bool is_outdated = false;  // A rollout has not replaced the pod yet.
+  State state = State::unknown;
+  std::string detail = {};  // The cause of the states unknown, starting and failing.
+};
+
+struct Health {
+  std::vector<Server> servers;
+  std::string problem = {};  // Why the state of all servers is unknown.
+  bool is_pending = false;
+  // Whether a server has run a query. Otherwise, the client lacks a permission or a feature, or the servers lack an interface.
+  bool is_reachable = false;
+
+  std::vector<std::string> read_only_bookies = {};  // Their IDs.
+  std::optional<std::int64_t> writable_bookies = {};
+  std::int64_t under_replicated_ledgers = 0;
+};
+
+// The component is zookeeper, bookie or segment_store. The servers are all ready pods of one cluster.
+[[nodiscard]] Health ask_servers(Component component, std::vector<Server> servers, const Ask& ask);
+
+// Returns why the cluster cannot spare the server now, or an empty string if it can. For an empty name, all servers must be healthy.
+// `ensemble_size` is the number of writable bookies that a ledger needs, and 0 for other servers.
+[[nodiscard]] std::string why_needed(const Health& health, std::string_view pod, std::int64_t ensemble_size);
+
+// Returns the query in the form of docs/results.schema.json.
+[[nodiscard]] Value query_value(const Query& query);
+
+// Sets the state of a segment store from its log.
+void read_segment_containers(std::string_view log, Server& store);
+
+// Returns the lines of a log that contain one of kLogPhrases.
+[[nodiscard]] std::string relevant_lines(std::string_view log);
+
+}  // namespace pvg::health

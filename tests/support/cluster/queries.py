@@ -1,0 +1,44 @@
+"""The output of the queries in libpravegagen/shell/server-queries.sh, and the logs of the segment stores."""
+
+import json
+import re
+
+from .api_server import ApiError
+from .objects import has_condition
+
+SESSION_SECONDS = 10
+
+
+def query_bookies(cluster, _pod, addresses):
+    bookkeeper = cluster.bookkeeper
+    # ZooKeeper lists the bookie of a lost node until its session expires.
+    recent = {bookie for bookie, uid in bookkeeper.processes.items() if cluster.seconds < cluster.lost_pods.get(uid, -100) + SESSION_SECONDS}
+    lists = [bookkeeper.running() - bookkeeper.writable(), bookkeeper.writable() | recent]
+    read_only, writable = (json.dumps({bookie.replace("@", "-"): None for bookie in sorted(bookies)}) for bookies in lists)
+    marked = len(bookkeeper.under_replicated())
+    silent = [address for address in addresses if not cluster.is_running(cluster.get("Pod", address.partition(".")[0]))]
+    return [read_only, json.dumps(list(range(marked))) if marked else "No under replicated ledgers found", writable, *silent]
+
+
+def query_members(cluster, pod, addresses):
+    """A member that is cut off reaches no other one."""
+    ensemble = cluster.ensemble_of(pod.name)
+    voters = ensemble.serving() if ensemble.has_quorum() and pod.name not in cluster.impaired_pods else ()
+    return [f"{name}={'serving' if name in voters else 'down'}" for name in (address.partition(".")[0] for address in addresses)]
+
+
+def is_query(command):
+    return command[3:4] == ["query"]
+
+
+def answer(cluster, pod, query):
+    """Returns the output, or raises ApiError."""
+    if cluster.forbids_queries:
+        raise ApiError(403, "pods/exec is forbidden")
+    if pod.uid in cluster.lost_pods or not has_condition(pod, "Ready"):
+        raise ApiError(500, "error dialing backend")
+    if "command" not in query:
+        is_starting = pod.name in cluster.impaired_pods
+        return "INFO i.p.s.s.h.ZKSegmentContainerMonitor - Container Changes: Desired = [0, 1], Current = [0], PendingTasks = [1]\n" * is_starting
+    function = {"query_bookies": query_bookies, "query_members": query_members}[re.search(r'(\w+) "\$@"$', query["command"][2])[1]]
+    return "".join(f"{line}\n" for line in function(cluster, pod, query["command"][4:]))
