@@ -137,6 +137,7 @@ lane(control-plane pull-requests "Plans, the guard, the CRDs, the operator and t
 plane_test(plan-scripts 1 test_plans SECONDS 140)
 plane_test(killed-scripts 2 test_killed_scripts SECONDS 130)
 plane_test(controllers 2 "test_behaviour;test_adoption" SECONDS 120)
+plane_test(newest-controller 2 TestNewestController SECONDS 120)
 plane_test(guard 1 test_guard integrations SECONDS 100)
 plane_test(api-server 3 "test_batch;test_definitions" SECONDS 120)
 lane_test(docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
@@ -156,6 +157,10 @@ lane(simulation-seeds weekly "10,000 seeds of the simulation, and the operator k
 lane_test(all-seeds SECONDS 1800 COMMAND ${seeds}::test_library --seeds=1-10000)
 lane_test(all-command-seeds COMMAND ${seeds}::test_apply tests/simulation/test_seeds.py::test_script --seeds=1-100)
 lane_test(all-kills COMMAND ${python} ${pytest} tests/api/reconcile --thorough)
+
+lane(simulation-proofs weekly "The simulation detects each removed check and the faults of a released commit, whose plans can be finished")
+lane_test(mutations SECONDS 60 COMMAND ${python} ${pytest} tests/simulation/test_mutations.py)
+lane_test(released-executors SECONDS 400 COMMAND ${python} ${pytest} tests/simulation/test_released.py)
 
 lane(differential-long weekly "The comparisons with more inputs, and those with the upstream operators and BookKeeper's shell")
 lane_test(writer-roundtrip-long NEEDS go COMMAND ${writer} --count 2000)
@@ -235,6 +240,7 @@ node_lane(zookeeper "ZooKeeper on its own" standalone-zookeeper smaller without-
 node_lane(credentials "users, certificates and tokens" secrets renewal token-plugin)
 node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies)
 node_lane(failures "lost nodes and full volumes" power waiting full-journal full-journals full-ledgers)
+node_lane(server-health "ready pods whose servers cannot be spared" server-checks operator-server-checks)
 node_lane(lost-data "lost volumes and metadata" replace unknown-data unknown-data-4.14 known-data-tls)
 node_lane(sustained-load "sustained writes" load-laptop load-replicated load-memory)
 node_lane(default-load "sustained writes with the defaults, and with a slow bookie" load-defaults slow-bookie)
@@ -246,7 +252,8 @@ node_lane(handovers "the handover of segment containers" handover-interrupted ha
 node_lane(quiet-alerts "no alert fires in normal operation" health)
 node_lane(firing-alerts "each alert fires for its fault" alerts)
 node_lane(updates "clusters that released commits or the upstream operators created" update update-69744f7 operators)
-node_lane(recent-updates "clusters that the latest released commits created" update-06c057b4 update-51a3a2b1 update-without-plan)
+node_lane(recent-updates "clusters that the latest released commits created" update-06c057b4 update-51a3a2b1 update-without-plan
+  released-plan)
 node_lane(upgrades "server upgrades and an interrupted apply" upgrades apply)
 node_lane(migrations "fewer servers, other volumes and zones, and expiring certificates" fewer other-volumes zone certificate-alerts)
 node_lane(decommissions "bookies are removed" decommission decommission-4.14)

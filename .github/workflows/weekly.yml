@@ -15,7 +15,8 @@ jobs:
                install-tools, gallery-basics, gallery-placement, gallery-security, gallery-network, gallery-clouds, server-scenarios,
                ensemble-scenarios, zookeeper, credentials, network, failures, lost-data, sustained-load, default-load, quiet-alerts,
                firing-alerts, updates, upgrades, migrations, decommissions, interruptions, backups, operator-nodes, adoption, autoscaling,
-               shipped-images, shipped-storage, restart-pauses, drain-pauses, fault-pauses, client-pauses, handovers, recent-updates]
+               shipped-images, shipped-storage, restart-pauses, drain-pauses, fault-pauses, client-pauses, handovers, recent-updates,
+               server-health, simulation-proofs]
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0, persist-credentials: false}

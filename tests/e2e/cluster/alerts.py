@@ -48,6 +48,9 @@ SCENARIOS = {
     "monitoring": (
         Fault("kube-state-metrics is down", faults.no_state_metrics, each("Unknown")),
         Fault("Prometheus selects no PodMonitor", faults.no_pod_monitors, each("Unscraped"))),
+    "crashes": (
+        Fault("servers crash repeatedly", faults.crashes, each("Restarting"),
+              f"{each('Missing')} SegmentContainersMissing BookieUnderReplicated ZookeeperFollowersBehind"),),
     "capacity": (
         Fault("volumes fill up", partial(faults.filled, percent=85, claims="data-zk-0 ledger-bk-bookie-0 journal-bk-bookie-1 index-bk-bookie-2"),
               "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
@@ -57,14 +60,14 @@ SCENARIOS = {
         Fault("long-term storage grows", partial(faults.filled, percent=60, claims=faults.LONG_TERM_STORAGE), "LongTermStorageFullSoon"),
         Fault("long-term storage is full", faults.full_storage,
               "LongTermStorageFilling LongTermStorageFull LongTermStorageFails SegmentStoreThrottled SegmentStoreCacheNearlyFull",
-              "SegmentContainersMissing")),
+              "SegmentContainersMissing SegmentStoreRestarting")),
     "disks": (
         Fault("ZooKeeper's disks are slow", faults.slow_disks, "ZookeeperSlowDisk ZookeeperRequestsQueue"),
         # The remaining bookies are too few for a new ledger, so a segment container fails at its next write.
         Fault("two bookies have full disks",
               partial(faults.filled, percent=95, claims="ledger-bk-bookie-0 ledger-1-bk-bookie-0 ledger-bk-bookie-1 ledger-1-bk-bookie-1"),
               "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable",
-              "SegmentContainersMissing SegmentStoreMissing SegmentStoreDrainBlocked SegmentStoreNone")),
+              "SegmentContainersMissing SegmentStoreMissing SegmentStoreDrainBlocked SegmentStoreNone SegmentStoreRestarting")),
     "outage": (
         Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
         Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections"),

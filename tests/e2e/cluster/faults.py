@@ -52,6 +52,23 @@ def kill_pods(stack: Monitored, *names: str) -> None:
 
 
 @contextlib.contextmanager
+def crashes(stack: Monitored) -> Iterator[None]:
+    """The JVM of one server of each component is killed three times."""
+    pods = [next(iter(running(stack, component))) for component in CONTAINERS]
+    kills: dict[str, set[int]] = {pod: set() for pod in pods}
+
+    def remaining() -> str:
+        for pod in (pod for pod in pods if len(kills[pod]) < 3):
+            with contextlib.suppress(Failed):  # The container has not restarted yet.
+                stack.cluster.inside("kill", "-KILL", pid := server_pid(stack, pod))
+                kills[pod].add(pid)
+        return " ".join(pod for pod in pods if len(kills[pod]) < 3)
+
+    wait_until("each server was killed three times", 150, remaining)
+    yield
+
+
+@contextlib.contextmanager
 def no_state_metrics(stack: Monitored) -> Iterator[None]:
     stack.prometheus.state_metrics.stop()
     yield

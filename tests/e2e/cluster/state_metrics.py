@@ -41,6 +41,7 @@ def samples() -> Iterator[tuple[str, dict[str, str], float]]:
                     yield "kube_job_failed", {**labels, "condition": status.lower()}, int(condition["status"] == status)
     for labels, one in items("api/v1", "pod", "pod"):
         for container in one["status"].get("containerStatuses", []):
+            yield "kube_pod_container_status_restarts_total", {**labels, "container": container["name"]}, container["restartCount"]
             for state in container["state"].values():
                 if state.get("startedAt"):
                     yield "kube_pod_container_state_started", {**labels, "container": container["name"]}, seconds(state["startedAt"])

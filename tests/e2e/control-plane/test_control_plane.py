@@ -13,6 +13,7 @@ from suite import (
     guard,
     interference,
     interrupted,
+    newest_controller,
     planning,
     pod_values,
     prove,
@@ -127,6 +128,21 @@ class Scenarios:
 class TestInterference(Scenarios):
     nodes, workers, kind, api_server_flags = 9, 1, interference.Scenario, ""
     scenarios = named(dict.fromkeys(interference.SCENARIOS, interference.UPDATE))
+
+
+class TestNewestController(Scenarios):
+    scenarios = named(newest_controller.SCENARIOS)
+
+    @pytest.fixture(scope="class")
+    def results(self, start_plane, concurrently, pravegagen, tmp_path_factory):
+        plane, directory = start_plane(newest_controller.plane_without_controller(), with_guard=True), tmp_path_factory.mktemp("scenarios")
+
+        def run(name):
+            check, executor = self.scenarios[name]
+            return interference.failures_of(check, interference.Scenario(planning.Cluster(plane, pravegagen, name, directory), executor))
+
+        with newest_controller.controller(plane, directory):
+            yield concurrently(run, 3)
 
 
 class TestOwnership(Scenarios):
