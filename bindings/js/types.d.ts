@@ -611,6 +611,8 @@ export interface ClusterStatus {
   name: string;
   conditions: Condition[];
   components: ComponentStatus[];
+  /** Whether the servers accept writes. Only a PravegaCluster has this key. */
+  writes?: "continue" | "stopped" | "unknown";
   findings: StatusFinding[];
   /** The status that the upstream operator would write to the custom resource. */
   status: Record<string, unknown>;

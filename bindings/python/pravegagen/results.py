@@ -513,6 +513,7 @@ class ClusterStatus(Record):
     name: str
     conditions: list[Condition]
     components: list[ComponentStatus]
+    writes: Optional[Literal["continue", "stopped", "unknown"]]  #: Whether the servers accept writes. Only a PravegaCluster has this key.
     findings: list[StatusFinding]
     status: dict[str, Any]  #: The status that the upstream operator would write to the custom resource.
 
