@@ -26,7 +26,11 @@ def pod_in(script):
 
 def store_size(cluster, script, tick=LAST_TICK):
     name, size = re.search(r"zk set /zookeeper-operator/(\S+) CLUSTER_SIZE=(\d+)", script).groups()
-    return tick >= LAST_TICK and cluster.ensemble_of(f"{name}-0").store_size(int(size))
+    ensemble = cluster.ensemble_of(f"{name}-0")
+    # The Job looks up the headless Service once, when it starts, and does nothing if the Service has no address.
+    if tick == 1:
+        ensemble.skips_size[size] = not ensemble.has_address()
+    return tick >= LAST_TICK and (ensemble.skips_size.get(size) or ensemble.store_size(int(size)))
 
 
 def drain(cluster, script, tick):

@@ -9,6 +9,7 @@ class Ensemble:
         self.name = name
         self.members = set()  # The names of the pods in the dynamic configuration.
         self.stored_size = None
+        self.skips_size = {}  # For each size, whether its latest Job found no ensemble.
 
     def serving(self):
         return {name for name in self.members if self.cluster.is_running(self.cluster.get("Pod", name))} - self.cluster.impaired_pods.keys()
@@ -29,13 +30,13 @@ class Ensemble:
         if is_last or (self.stored_size is not None and ordinal(pod.name) >= self.stored_size):
             self.members.remove(pod.name)
 
+    def has_address(self):
+        publishes_unready = at(self.cluster.get("Service", f"{self.name}-headless"), "spec", "publishNotReadyAddresses")
+        pods = [pod for name in self.members if (pod := self.cluster.get("Pod", name))]
+        return any(publishes_unready or has_condition(pod, "Ready") for pod in pods)
+
     def store_size(self, size):
         """Returns False while the script waits for a quorum."""
-        publishes_unready = at(self.cluster.get("Service", f"{self.name}-headless"), "spec", "publishNotReadyAddresses")
-        # The script does nothing if the headless Service has no address.
-        pods = [pod for name in self.members if (pod := self.cluster.get("Pod", name))]
-        if not any(publishes_unready or has_condition(pod, "Ready") for pod in pods):
-            return True
         if not self.has_quorum():
             return False
         self.stored_size = size
