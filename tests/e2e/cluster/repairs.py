@@ -123,7 +123,9 @@ class Repairs(Owner):
         return samples
 
     def apply(self, flags: str = "") -> str:
-        return self.typist.types(f"{self.command(f'apply --yes --timeout=8m {flags}')}\n")
+        output = self.typist.types(f"{self.command(f'apply --yes --timeout=8m {flags}')} 2>&1\n")
+        require("cannot be queried" not in output, f"the plan has checked only the readiness of pods:\n{output}")
+        return output
 
     def kill_apply(self, line: str, flags: str = "") -> None:
         """Kills `apply` when it has printed the line."""
@@ -280,6 +282,9 @@ def decommission_old(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     site.enable_zookeeper_tls()
     dead = f"{BOOKIE}-3"
     site.install(pinned=dead)
+    site.status_shows("writes          continue")
+    report = site.typist.types("pravegagen status\n")
+    require("DataHealthUnknown" not in report and "OutsideQuorum" not in report, report)
     site.scale_down(f"{BOOKIE}-4", 4)
 
     def lose_node() -> None:
