@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -69,20 +70,19 @@ func (c *apiClient) logLines(ctx context.Context, pod pravegagen.Reference, quer
 	if err != nil {
 		return "", err
 	}
-	log, err := request.SubResource("log").Param("container", query.Container).Param("sinceSeconds", strconv.FormatInt(query.SinceSeconds, 10)).Stream(ctx)
-	if err != nil {
-		return "", err
-	}
-	defer func() { _ = log.Close() }()
+	request.SubResource("log").Param("container", query.Container).Param("sinceSeconds", strconv.FormatInt(query.SinceSeconds, 10))
 	var output outputBuffer
-	lines := bufio.NewScanner(log)
-	lines.Buffer(nil, maxOutputBytes)
-	for lines.Scan() {
-		if slices.ContainsFunc(query.Contains, func(text string) bool { return strings.Contains(lines.Text(), text) }) {
-			_, _ = fmt.Fprintln(&output, lines.Text())
+	err = stream(ctx, request, func(log io.Reader) error {
+		lines := bufio.NewScanner(log)
+		lines.Buffer(nil, maxOutputBytes)
+		for lines.Scan() {
+			if slices.ContainsFunc(query.Contains, func(text string) bool { return strings.Contains(lines.Text(), text) }) {
+				_, _ = fmt.Fprintln(&output, lines.Text())
+			}
 		}
-	}
-	return output.String(), lines.Err()
+		return lines.Err()
+	})
+	return output.String(), err
 }
 
 // exec tries WebSocket and then SPDY, as kubectl does. It returns the standard output.

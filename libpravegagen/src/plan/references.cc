@@ -82,7 +82,7 @@ struct ReferenceWalk {
 }  // namespace
 
 std::string reference_key(std::string_view kind, std::string_view namespace_, std::string_view name) {
-  return concat({kind, " ", kind == "ClusterRole" || kind == "PersistentVolume" ? "" : namespace_, "/", name});
+  return concat({kind, " ", is_cluster_scoped(kind) ? "" : namespace_, "/", name});
 }
 
 void for_each_reference(const ComparedObject& user, const std::function<void(const std::string&)>& visit) {
