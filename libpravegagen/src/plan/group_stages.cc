@@ -367,6 +367,7 @@ class GroupPlanner {
       if (is_ensemble && from && guard::protects_ensemble(*from, *replicas)) guard::scale_down(workload, *from, *replicas, actions);
     }
     Action& write = actions.emplace_back(what.recreate ? steps::apply({&manifest}) : change_from(manifest, from));
+    if (what.pods && updates_on_delete(workload.tree)) write.what += ", with the update strategy OnDelete";
     // A member that another program has added counts for the quorum, and a new StatefulSet would stop such a pod.
     if (what.recreate || (what.pods && workload.node != nullptr && workload.node->component == Component::zookeeper)) {
       write.preconditions.absent_claim = next_claim(workload, std::max(from, replicas).value_or(0), state_.live);

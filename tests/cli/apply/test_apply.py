@@ -143,7 +143,7 @@ class ApplyTest(unittest.TestCase):
             self.assertIn("not confirmed", self.on_terminal(1, ["apply", ROLLING], [answer]))
             self.assertEqual(self.writes(), [])
         screen = self.on_terminal(0, ["apply", ROLLING], ["y"])
-        self.assertRegex(screen, r"\r  [-|/\\] +Update StatefulSet/zk\033\[K")
+        self.assertRegex(screen, r"\r  [-|/\\] +Update StatefulSet/zk, with the update strategy OnDelete\033\[K")
         self.assertIn("done\033[0m  Update StatefulSet/zk", screen)
         self.assert_up_to_date(ROLLING)
 
