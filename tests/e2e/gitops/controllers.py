@@ -109,6 +109,16 @@ class Application(Repository):
     def patch(self, patch: Any) -> None:
         self.kubectl("-n", "argocd", "patch", "application", self.name, "--type=merge", "-p", json.dumps(patch))
 
+    def set_hook_image(self, image: str) -> None:
+        self.patch({"spec": {"source": {"plugin": {"parameters": [{"name": "hookImage", "string": image}]}}}})
+
+    def retries(self) -> int:
+        return int(self.kubectl("-n", "argocd", "get", "application", self.name, "-o", "jsonpath={.status.operationState.retryCount}") or 0)
+
+    def terminate_operation(self) -> None:
+        """`argocd app terminate-op` makes the API server of Argo CD write this phase."""
+        self.patch({"status": {"operationState": {"phase": "Terminating"}}})
+
     def pause(self, is_paused: bool) -> None:
         self.patch({"spec": {"syncPolicy": {"automated": {"enabled": not is_paused}}}})
 

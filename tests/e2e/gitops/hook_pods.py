@@ -11,6 +11,9 @@ from typing import Any
 
 import yaml
 
+# A hook with this image behaves like another release: its manifests do not have the digest that the plugin has computed.
+OTHER_RELEASE = "localhost/pravegagen:other"
+
 
 def kubeconfig_of(plane: Any, namespace: str, account: str) -> pathlib.Path:
     config = yaml.safe_load((plane.state / "kubeconfig").read_text())
@@ -30,8 +33,11 @@ def run_pod(plane: Any, api: Any, pravegagen: pathlib.Path, pod: Any) -> None:
         (directory / key).write_bytes(base64.b64decode(value))
     log = plane.state / f"logs/{name}-{pod['metadata']['resourceVersion']}.log"
     env = {**os.environ, "KUBECONFIG": str(kubeconfig_of(plane, namespace, pod["spec"]["serviceAccountName"]))}
+    words = [word.replace("/input", str(directory)) for word in container["args"]]
+    if container["image"] == OTHER_RELEASE:
+        words = [word + "0" if word.startswith("--hook=") else word for word in words]
     with log.open("w") as file:
-        code = subprocess.call([pravegagen, *(word.replace("/input", str(directory)) for word in container["args"])], stdout=file, stderr=file, env=env)
+        code = subprocess.call([pravegagen, *words], stdout=file, stderr=file, env=env)
     # With FallbackToLogsOnError, the kubelet reports the last 2,048 bytes of the log.
     state = {"terminated": {"exitCode": code, "message": log.read_text()[-2048:] if code else ""}}
     status = {"phase": "Failed" if code else "Succeeded", "containerStatuses": [{**pod["status"]["containerStatuses"][0], "state": state}]}

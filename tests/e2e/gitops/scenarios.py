@@ -11,6 +11,7 @@ from typing import Any
 
 import yaml
 from controllers import HERE, Kustomization
+from hook_pods import OTHER_RELEASE
 from suite.live import ready, wait_until
 from suite.planning import BK, PV, ZK, edited
 
@@ -136,6 +137,22 @@ def short(cluster: Deployment) -> None:
     cluster.install(THREE_MEMBERS)
     cluster.change("fewer bookies", {(BK, "spec/replicas"): 4}, lambda: not cluster.has_claim(f"ledger-{BOOKIES}-4"))
     cluster.rejects("another container count", CONTAINERS, r"container\.count cannot")
+
+
+def image(cluster: Deployment) -> None:
+    """The user corrects `hookImage` while Argo CD retries a sync."""
+    cluster.install(THREE_MEMBERS)
+    application = cluster.repository
+    application.set_hook_image(OTHER_RELEASE)
+    cluster.commit({OPTION: "20000"})
+    cluster.await_report("argocd app terminate-op")
+    application.set_hook_image("localhost/pravegagen:0.1.0")
+    retries = application.retries()
+    wait_until("two more retries", 300, lambda: None if application.retries() >= retries + 2 else application.problems() or "it is healthy", 2)
+    assert not cluster.has_option(), "a retry has used the new image, so the hook's message and the manual are outdated"
+    application.terminate_operation()
+    cluster.settle("the sync with the corrected image", cluster.has_option)
+    cluster.passed("a corrected hookImage takes effect after terminate-op")
 
 
 def requests(cluster: Deployment) -> None:
