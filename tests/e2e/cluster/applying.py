@@ -10,8 +10,8 @@ from moves import BK, PV, TWO_COPIES, Owner
 # Each run is killed when it prints a line that matches the next pattern.
 INSTALLATION_POINTS = ("Apply StatefulSet/zookeeper", "Pods ready: 0 of 1", "Wait for .* StatefulSet/bookkeeper-bookie",
                        "Apply StatefulSet/pravega-pravega-segment-store", "Wait for .* Deployment/pravega-pravega-controller")
-UPGRADE_POINTS = ("Wait for Job/", "Wait for .* StatefulSet/bookkeeper-bookie to be up-to-date", "Pods up-to-date: 2 of 3",
-                  "Wait for .* StatefulSet/pravega-pravega-segment-store to be up-to-date", "Update Deployment/pravega-pravega-controller")
+UPGRADE_POINTS = ("Wait for Job/", "Pod/bookkeeper-bookie-2 is not ready", "Pod/bookkeeper-bookie-0 is not ready",
+                  "Pod/pravega-pravega-segment-store-0 is not ready", "Update Deployment/pravega-pravega-controller")
 
 
 def apply_with_kills(owner: Owner, points: tuple[str, ...]) -> None:
