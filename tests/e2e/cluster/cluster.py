@@ -8,6 +8,7 @@ import pathlib
 import re
 import subprocess
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -121,6 +122,35 @@ class Stack:
 
     def pods(self) -> list[Any]:
         return self._own("pods")
+
+    def restarted(self) -> dict[str, int]:
+        return {pod["metadata"]["name"]: one["restartCount"] for pod in self.pods()
+                for one in pod["status"].get("containerStatuses", []) if one["restartCount"]}
+
+    @contextlib.contextmanager
+    def peak_memory(self) -> Iterator[None]:
+        """Samples the memory that the kernel cannot reclaim from each server. A server must keep a tenth of its limit free."""
+        script = """for process in $(pgrep -x java); do
+            tr '\\0' '\\n' </proc/$process/environ | sed -n 's/^HOSTNAME=//p' | tr '\\n' ' '
+            awk '/^(RssAnon|RssShmem|VmPTE):/ { sum += $2 } END { print int(sum / 1024) }' /proc/$process/status
+        done 2>/dev/null; true"""
+        peaks: dict[str, int] = {}
+        finished = threading.Event()
+
+        def sample() -> None:
+            while not finished.wait(2):
+                for pod, mebibytes in re.findall(r"(?m)^(\S+) (\d+)$", self.cluster.inside("sh", "-c", script)):
+                    peaks[pod] = max(peaks.get(pod, 0), int(mebibytes))
+
+        threading.Thread(target=sample, daemon=True).start()
+        try:
+            yield
+        finally:
+            finished.set()
+            limits = {pod["metadata"]["name"]: pod["spec"]["containers"][0]["resources"]["limits"]["memory"] for pod in self.pods() if pod["status"]["phase"] == "Running"}
+            print("      peak memory: " + ", ".join(f"{pod} {peaks.get(pod)} MiB of {limit}" for pod, limit in limits.items()), flush=True)
+        if tight := [pod for pod, limit in limits.items() if peaks[pod] > 0.9 * int(limit[:-2]) * {"Mi": 1, "Gi": 1024}[limit[-2:]]]:
+            raise Failed(f"less than a tenth of the memory limit is free in {', '.join(tight)}")
 
     def unready(self) -> str:
         """What is not as it should be: sets without all of their pods, pods that are neither ready nor done."""

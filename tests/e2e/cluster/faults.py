@@ -53,18 +53,19 @@ def kill_pods(stack: Monitored, *names: str) -> None:
 
 @contextlib.contextmanager
 def crashes(stack: Monitored) -> Iterator[None]:
-    """The JVM of one server of each component is killed three times."""
+    """One server of each component is killed until it has restarted three times. A kill can also hit a JVM of its start script."""
     pods = [next(iter(running(stack, component))) for component in CONTAINERS]
-    kills: dict[str, set[int]] = {pod: set() for pod in pods}
+    before = stack.restarted()
 
     def remaining() -> str:
-        for pod in (pod for pod in pods if len(kills[pod]) < 3):
+        counts = stack.restarted()
+        left = [pod for pod in pods if counts.get(pod, 0) < before.get(pod, 0) + 3]
+        for pod in left:
             with contextlib.suppress(Failed):  # The container has not restarted yet.
-                stack.cluster.inside("kill", "-KILL", pid := server_pid(stack, pod))
-                kills[pod].add(pid)
-        return " ".join(pod for pod in pods if len(kills[pod]) < 3)
+                stack.cluster.inside("kill", "-KILL", server_pid(stack, pod))
+        return " ".join(left)
 
-    wait_until("each server was killed three times", 150, remaining)
+    wait_until("each server has restarted three times", 150, remaining)
     yield
 
 
