@@ -96,7 +96,15 @@ class ServerReports {
   }
 
   void add_disk_usage(const std::string& pod, const std::string& container) {
-    read(pod, "diskUsage", {"exec", pod, "-c", container, "--", "df", "-Pa"});
+    std::string table;
+    const Failure failure = connection_.run(namespace_, {{"exec", pod, "-c", container, "--", "df", "-Pa"},
+                                                         [&](std::string_view bytes) { table += bytes; },
+                                                         [](std::string_view /*ignored*/) {},
+                                                         {},
+                                                         std::chrono::steady_clock::now() + kQueryLimit});
+    report(pod)["diskUsage"] = table;
+    // With a hard NFS mount, `df` waits until the server responds.
+    if (failure == kKubectlTimedOut) report(pod)["diskTimeout"] = true;
   }
 
   const Connection& connection_;

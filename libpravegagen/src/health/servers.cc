@@ -179,7 +179,11 @@ std::string why_needed(const Health& health, std::string_view pod, std::int64_t 
 void read_segment_containers(std::string_view log, Server& store) {
   std::set<std::string_view> missing;
   std::map<std::string_view, int> failures;
+  std::map<std::string_view, std::int64_t> failed_flushes;
   for (const std::string_view line : split(log, '\n')) {
+    if (const std::string_view id = between(line, "StorageWriter[", "]: Iteration[");
+        !id.empty() && line.find(kFlushError) != std::string_view::npos)
+      store.failed_flushes = std::max(store.failed_flushes, ++failed_flushes[id]);
     if (line.find("Container Changes: ") != std::string_view::npos) {
       missing.clear();
       for (const std::string_view id : split(between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));

@@ -17,7 +17,9 @@ namespace pvg::health {
 
 // A segment store tries to start a missing segment container every 10 seconds, so this period contains three attempts.
 inline constexpr std::int64_t kLogSeconds = 35;
-inline constexpr auto kLogPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException"});
+// StorageWriter logs "StorageWriter[CONTAINER]: Iteration[NUMBER].Error." and tries again after a second.
+inline constexpr std::string_view kFlushError = "].Error.";
+inline constexpr auto kLogPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError});
 
 // Requests the output of a command that changes nothing. Without a command, it requests the recent log lines with one of kLogPhrases.
 struct Query {
@@ -51,6 +53,8 @@ struct Server {
   bool is_outdated = false;  // A rollout has not replaced the pod yet.
   State state = State::unknown;
   std::string detail = {};  // The cause of the states unknown, starting and failing.
+  // The most failed flushes to long-term storage among the segment containers. They never delay a plan, which can be their fix.
+  std::int64_t failed_flushes = 0;
 };
 
 struct Health {

@@ -182,9 +182,12 @@ constexpr AlertRow kSegmentStore[] = {
      "log, or Pravega could not read it. Check the logs of {{ $labels.pod }} for the cause, and run `bk list` in pravega-admin to find the "
      "container."},
     // With a full volume, the storage writer logs a few errors and then hangs, and Pravega later drops their counter. The label "instance"
-    // keeps those errors from counting against the pod's replacement.
+    // keeps those errors from counting against the pod's replacement. On storage that does not respond, the writer hangs without an error
+    // while its container still writes to the bookies.
     {"LongTermStorageFails",
      "max by (pod) (changes(pravega_logged_errors_count{[[series]],class=\"StorageWriter\"}[5m]) > 0 or "
+     "(increase(pravega_segmentstore_bookkeeper_total_write_latency_ms_seconds_count{[[series]]}[5m]) > 0 and on (pod, exported_container) "
+     "increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{[[series]]}[5m]) == 0) or "
      "max_over_time(pravega_logged_errors_count{[[series]],class=\"StorageWriter\",exception=\"StorageFullException\"}[6h]) "
      "and on (pod, instance) (pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{[[series]]} "
      "unless on (exported_container) "

@@ -1,6 +1,7 @@
 #include "status/cluster_status.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -48,6 +49,7 @@ class Judge {
       if (object->pod && !object->pod->is_going) add_pod(*object);
       if (object->failed_create) add_failed_create(*object, *object->failed_create);
       if (object->data) out_.data = object->data;
+      if (!object->local_provisioner.empty()) check_shared(*object);
       for (const Trouble& trouble : object->troubles) {
         find(title_of(object->kind, object->name), trouble);
         if (!trouble.replace_if.empty()) out_.findings.back().repair = replace_command(*object);
@@ -100,6 +102,20 @@ class Judge {
     trouble.message =
         concat({"the PVC is deleted when ", (*user)->name,
                 " stops, so do not restart that pod; to keep the data, set persistentVolumeReclaimPolicy: Retain on its PersistentVolume"});
+  }
+
+  // This finding comes first, because the fix for the pods' own errors would hide it.
+  void check_shared(const ObservedObject& claim) {
+    std::set<std::string_view> nodes;
+    for (const ObservedObject* one : members_.objects) {
+      if (one->pod && !one->pod->node.empty() && std::ranges::count(one->pod->claims, claim.name) > 0) nodes.insert(one->pod->node);
+    }
+    if (nodes.size() < 2) return;
+    const std::string message =
+        concat({"pods on ", std::to_string(nodes.size()), " nodes use this volume, but with ", claim.local_provisioner,
+                " each node has its own directory, so a segment container loses its data when it moves; reinstall with shared long-term "
+                "storage or with one segment store"});
+    out_.findings.insert(out_.findings.begin(), {title_of(claim.kind, claim.name), {Weight::blocks, "NotShared", message}});
   }
 
   ComponentStatus& component(Component component) {

@@ -266,6 +266,7 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   pod.version = version_of(tree);
   pod.is_ready = is(condition(tree, "Ready"), "True");
   pod.is_going = is_going;
+  pod.node = text_at(tree, "spec.nodeName");
   pod.creation_time = text_at(tree, "metadata.creationTimestamp");
   if (!pod.is_ready && !is_going) observe_last_exit(tree, out);
   out.pod = std::move(pod);
@@ -278,6 +279,15 @@ void observe_pod(const Value& tree, ObservedObject& out) {
       }
     });
   });
+}
+
+// These provisioners accept ReadWriteMany, but create a directory on one node, and do not always keep the pods on that node.
+std::string_view local_provisioner(const Value& claim) {
+  for (const char* key : {"volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner"}) {
+    const std::string_view name = at(claim, {"metadata", "annotations"}).text_at(key);
+    if (name == "k8s.io/minikube-hostpath" || name == "docker.io/hostpath" || name == "microk8s.io/hostpath") return name;
+  }
+  return {};
 }
 
 std::vector<Trouble> claim_troubles(const Value& tree) {
@@ -401,6 +411,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     observe_pod(tree, out);
   } else if (object.kind == "PersistentVolumeClaim") {
     out.troubles = claim_troubles(tree);
+    out.local_provisioner = local_provisioner(tree);
     if (text_at(tree, "status.phase") == "Pending") out.awaited = Awaited::volume;
     if (out.troubles.empty()) observe_expansion(tree, out);
   } else if (object.kind == "Service") {

@@ -54,6 +54,7 @@ struct ObservedPod {
   bool is_ready = false;
   bool is_going = false;
   std::string creation_time;
+  std::string node;
   std::vector<std::string> claims;  // The names of its PVCs.
 };
 
@@ -89,6 +90,7 @@ struct ObservedObject {
   std::optional<FailedCreate> failed_create;
   std::map<std::string, std::string, std::less<>> claim_mounts;  // The names of a pod's persistent volumes, by mount path.
   std::string service;                                           // The headless Service of a StatefulSet.
+  std::string local_provisioner;                                 // The provisioner of a PVC, if each node has its own copy of the volume.
   // A segment store reports the address of its bookies, and how many of them a ledger needs.
   std::string bookie_address;
   std::int64_t ensemble_size = 0;

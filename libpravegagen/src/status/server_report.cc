@@ -7,6 +7,7 @@
 
 #include "compare/object_shapes.h"
 #include "model/scripts.h"
+#include "operations/live_fields.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
 
@@ -15,6 +16,8 @@ namespace pvg {
 namespace {
 
 constexpr std::string_view kVolumeFull = "VolumeFull";
+constexpr std::string_view kStorageFails = "LongTermStorageFails";
+constexpr std::string_view kStorageConsequence = "; new data stays on the bookies, and writes stop when they or the cache are full";
 
 bool has_phrase(std::string_view text, std::string_view phrase) { return text.find(phrase) != std::string_view::npos; }
 
@@ -113,6 +116,14 @@ void observe_state(std::string_view state, std::string_view detail, ObservedObje
                     "the pod is ready, but its server does not vote; check its log and its network, and stop no other member"});
 }
 
+void observe_failed_flushes(std::int64_t count, ObservedObject& pod) {
+  constexpr std::int64_t kPersistent = 5;
+  if (count <= 0) return;
+  pod.troubles.push_back({count < kPersistent ? Weight::note : Weight::blocks, std::string(kStorageFails),
+                          concat({"failed attempts to write to long-term storage in the last ", std::to_string(health::kLogSeconds),
+                                  " seconds: ", std::to_string(count), kStorageConsequence, "; the pod's log shows the cause"})});
+}
+
 void observe_server_report(const Value& report, ObservedObject& pod) {
   if (const std::string_view error = report.text_at("error"); !error.empty()) {
     const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
@@ -128,8 +139,15 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
     health::Server store{pod.name};
     read_segment_containers(log, store);
     observe_state(state_text(store.state), store.detail, pod);
+    observe_failed_flushes(store.failed_flushes, pod);
   }
+  observe_failed_flushes(integer_at(report, {"failedFlushes"}), pod);
   const std::string_view settings = report.text_at("settings");
+  // The pod has answered another command, so its node is reachable.
+  if (at(report, "diskTimeout") == Value(true) && !settings.empty()) {
+    pod.troubles.push_back({Weight::blocks, std::string(kStorageFails),
+                            concat({"a volume does not respond", kStorageConsequence, "; check the server of long-term storage"})});
+  }
   pod.bookie_address = text_between(settings, "WAIT_FOR=", "\n");
   if (pod.bookie_address.empty()) return;
   pod.ensemble_size = 3;
@@ -187,6 +205,7 @@ Value::List health_documents(const ClusterName& cluster, const health::Health& h
       Value& report = add("ServerHealth", server.pod);
       report.set("state", state_text(server.state));
       report.set("detail", server.detail);
+      if (server.failed_flushes > 0) report.set("failedFlushes", server.failed_flushes);
     } else if (component == Component::segment_store) {
       add("ServerHealth", server.pod).set("error", server.detail);
     } else if (component == Component::zookeeper && out.empty()) {

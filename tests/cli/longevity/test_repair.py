@@ -69,6 +69,26 @@ class Repair(unittest.TestCase):
             done = self.ask("status")
             self.assertEqual((done.returncode, done.stdout.count("VolumeFull")), (code, 1))
 
+    def test_failing_long_term_storage_blocks_if_one_container_keeps_failing(self):
+        for containers, error, expected in (((0,) * 5, "Error", (1, 1)), (range(5), "Error", (0, 1)), ((0,) * 5, "CriticalError", (0, 0))):
+            self.report(STORE, log="".join(f"ERROR StorageWriter - StorageWriter[{one}]: Iteration[7].{error}.\n" for one in containers))
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("LongTermStorageFails")), expected)
+
+    def test_silent_volume_blocks_only_if_its_pod_responds(self):
+        for settings, code in (("WAIT_FOR=\n", 1), ("", 0)):
+            self.report(STORE, diskTimeout=True, settings=settings)
+            self.assertEqual(self.ask("status").returncode, code)
+
+    def test_local_volume_blocks_if_several_nodes_use_it(self):
+        for provisioner, nodes, code in (("k8s.io/minikube-hostpath", 2, 1), ("k8s.io/minikube-hostpath", 1, 0), ("nfs.csi.k8s.io", 2, 0)):
+            self.live["PersistentVolumeClaim/pv-tier2"]["metadata"]["annotations"]["volume.kubernetes.io/storage-provisioner"] = provisioner
+            for ordinal in range(3):
+                pod = self.live[f"{STORE[:-1]}{ordinal}"]
+                pod["spec"] = {**pod["spec"], "nodeName": f"node-{ordinal % nodes}"}
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("NotShared")), (code, code))
+
     def test_lost_metadata_blocks_replace(self):
         self.crash(78)
         self.assertIn("MetadataMissing", self.ask("status").stdout)

@@ -270,6 +270,16 @@ cases:
       pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
     at: 85m
     fires: {LongTermStorageFails: [{labels: {pod: pv-pravega-segment-store-2}}], SegmentContainersMissing: [{values: {$value: 3}}]}
+  - name: the storage writer hangs without an error, and its container still accepts writes
+    change:
+      pravega_segmentstore_bookkeeper_total_write_latency_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x160
+      pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x60 1800x100
+    at: 85m
+    fires: {LongTermStorageFails: [{labels: {pod: pv-pravega-segment-store-2}}], SegmentContainersMissing: [{values: {$value: 3}}]}
+  - name: a container writes to the bookies and to long-term storage
+    change:
+      pravega_segmentstore_bookkeeper_total_write_latency_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-2",exported_container="3"}: 0+30x160
+    at: 85m
   - name: the volume was full, and the container now writes on another segment store
     change:
       pravega_logged_errors_count{namespace="streams",pod="pv-pravega-segment-store-2",class="StorageWriter",exception="StorageFullException"}: _x60 2x100
