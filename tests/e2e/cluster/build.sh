@@ -9,7 +9,7 @@ debian=(busybox containerd runc containernetworking-plugins nftables libnftables
 
 bin=$("$tests/control-plane/build.sh" kube-apiserver etcd kube-controller-manager kube-scheduler kubectl kubelet kube-proxy coredns | tail -n 1)
 made_of=$(cd -- "$tests" && { cat cluster/{build.sh,unpack.sh}; find images/{pom.xml,files,java,*.py} ../../packaging/images/pravega \
-  ../../examples/token-plugin/{Containerfile,pom.xml,src} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
+  ../../libpravegagen/src/catalog/bookkeeper.tsv ../../examples/token-plugin/{Containerfile,pom.xml,src} -type f | LC_ALL=C sort | xargs cat; } | sha256sum)
 made=$home/files-${made_of:0:10}
 
 mkdir -p "$home"

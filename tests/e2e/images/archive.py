@@ -5,6 +5,7 @@ The tags have no registry name. containerd adds the default one, as `docker load
 """
 from __future__ import annotations
 
+import csv
 import dataclasses
 import functools
 import hashlib
@@ -27,9 +28,14 @@ COMMON = ("libc-bin", "libstdc++6", "zlib1g")
 GNU = ("bash", "coreutils", "dash", "findutils", "grep", "hostname", "mawk", "procps", "sed", "util-linux")
 JAVA_17 = pathlib.Path("/usr/lib/jvm/java-17-openjdk-amd64")
 PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-PLUGIN = HERE.parents[2] / "examples/token-plugin"
+ROOT = HERE.parents[2]
+PLUGIN = ROOT / "examples/token-plugin"
 ZOOKEEPER_HOME = "/apache-zookeeper-bin"
 BOOKIE_DEFAULTS = {"httpServerClass": "org.apache.bookkeeper.http.vertx.VertxHttpServer", "zkTimeout": "10000"}
+# The real config.properties also has these settings, which the rendered ones must override.
+PRAVEGA_DEFAULTS = {"pravegaservice.cluster.name": "pravega-cluster", "pravegaservice.service.listener.port": "12345",
+                    "pravegaservice.zk.connect.uri": "localhost:2181", "pravegaservice.admin.gateway.port": "9999",
+                    "hdfs.connect.uri": "localhost:9000", "extendeds3.connect.config.uri": "http://localhost:9020?identity=user&secretKey=password"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -53,12 +59,14 @@ pravega = functools.partial(Image, base=("busybox", "java-11"), packages=("curl"
                             entrypoint=("/opt/pravega/scripts/entrypoint.sh",), workdir="/opt/pravega")
 IMAGES = (
     zookeeper("zookeeper", ("pravega/zookeeper:0.2.15",), ("gnu", "java-11"), ("curl", "socat"), ("zookeeper", "pravega-zookeeper")),
+    zookeeper("zookeeper-3.8.0", ("zookeeper:3.8.0",), ("gnu", "java-11"), ("curl",), ("zookeeper",)),
     zookeeper("zookeeper-3.8", ("zookeeper:3.8.6",), ("gnu", "java-17"), ("curl",), ("zookeeper",)),
     zookeeper("zookeeper-3.9", ("zookeeper:3.9.6",), ("gnu", "java-17"), ("curl",), ("zookeeper",)),
     # Pravega's BookKeeper images contain the same server from 0.10 to 0.13.
     bookkeeper("bookkeeper", tuple(f"pravega/bookkeeper:0.{minor}.0" for minor in (10, 11, 12, 13)), ("gnu", "java-11"),
-               ("curl", "iproute2", "python3-minimal"), ("bookkeeper", "pravega-bookkeeper"),
+               ("curl", "gawk", "iproute2", "python3-minimal"), ("bookkeeper", "pravega-bookkeeper"),
                ("/bin/bash", "/opt/bookkeeper/scripts/pravega_entrypoint.sh")),
+    bookkeeper("bookkeeper-4.17.2", ("apache/bookkeeper:4.17.2",), ("gnu", "java-17"), ("python3-minimal",), ("bookkeeper",)),
     bookkeeper("bookkeeper-4.17", ("apache/bookkeeper:4.17.3",), ("gnu", "java-17"), ("python3-minimal",), ("bookkeeper",)),
     pravega("pravega", ("pravega/pravega:0.13.0",)),
     *(pravega(f"pravega-0.{minor}", (f"pravega/pravega:0.{minor}.0",)) for minor in (10, 11, 12)),
@@ -109,6 +117,25 @@ def tools_layer(layer: Layer, packages: tuple[str, ...]) -> None:
     layer.packages(with_dependencies(packages) - with_dependencies(COMMON))
 
 
+def bookie_configuration() -> str:
+    """The column `image` of the catalog has the first release of pravega/bookkeeper whose bk_server.conf mentions a key."""
+    with (ROOT / "libpravegagen/src/catalog/bookkeeper.tsv").open() as table:
+        keys = {row["key"] for row in csv.DictReader(table, delimiter="\t", quoting=csv.QUOTE_NONE) if row["image"] in ("0.5", "0.7", "0.9", "0.10")}
+    return "".join([f"#{key}=\n" for key in sorted(keys - BOOKIE_DEFAULTS.keys())] + [f"{key}={value}\n" for key, value in BOOKIE_DEFAULTS.items()])
+
+
+def add_pravega_files(layer: Layer, store: Store) -> None:
+    """files/pravega contains only the scripts in which the real image differs from ours."""
+    ours = ROOT / "packaging/images/pravega"
+    layer.text("opt/pravega/conf/config.properties",
+               (ours / "conf/config.properties").read_text() + "".join(f"{key}={value}\n" for key, value in PRAVEGA_DEFAULTS.items()))
+    layer.tree(ours, "opt/pravega")
+    # The real directory also has the JARs of Pravega's tools, with a second SLF4J binding. They are not on a server's class path.
+    for jar in map(pathlib.Path, store.classpath("zookeeper").split(":")):
+        if "reload4j" in jar.name:
+            layer.copy(jar, f"opt/pravega/lib/{jar.name}")
+
+
 def server_layer(layer: Layer, image: Image, store: Store) -> None:
     for name in image.owned:
         layer.directory(name, owner=1000)
@@ -116,8 +143,10 @@ def server_layer(layer: Layer, image: Image, store: Store) -> None:
     layer.text("etc/group", "root:x:0:\n" + (image.user and f"{image.user}:x:1000:\n"))
     for name in image.files:
         layer.tree(HERE / "files" / name)
-    if "pravega" in image.files:  # files/pravega contains only the scripts in which the real image differs from ours.
-        layer.tree(HERE.parents[2] / "packaging/images/pravega", "opt/pravega")
+    if "pravega" in image.files:
+        add_pravega_files(layer, store)
+    if "gawk" in image.packages:
+        layer.link("usr/bin/awk", "gawk")
     layer.text("opt/classpath", store.classpath(image.profile))
     for jar in map(pathlib.Path, store.classpath(image.profile).split(":")):
         layer.copy(jar, str(jar))
@@ -126,8 +155,7 @@ def server_layer(layer: Layer, image: Image, store: Store) -> None:
     if image.profile in ("zookeeper", "bookkeeper"):
         layer.copy(store.classes / "zu.jar", "opt/libs/zu.jar")
     if image.profile == "bookkeeper":
-        mentioned = [f"#{key}=\n" for key in sorted(store.known()["bookkeeper"] - set(BOOKIE_DEFAULTS)) if " " not in key]
-        layer.text("opt/bookkeeper/conf/bk_server.conf", "".join(mentioned + [f"{key}={value}\n" for key, value in BOOKIE_DEFAULTS.items()]))
+        layer.text("opt/bookkeeper/conf/bk_server.conf", bookie_configuration())
     if image.profile == "client":
         layer.tree(store.classes / "client", "opt/classes")
 

@@ -13,7 +13,7 @@ from collections.abc import Callable
 
 HERE = pathlib.Path(__file__).resolve().parent
 CACHE = pathlib.Path(os.environ.get("PRAVEGAGEN_CACHE") or pathlib.Path.home() / ".cache/pravegagen")
-PROFILES = ("zookeeper", "zookeeper-3.8", "zookeeper-3.9", "bookkeeper", "bookkeeper-4.17",
+PROFILES = ("zookeeper", "zookeeper-3.8.0", "zookeeper-3.8", "zookeeper-3.9", "bookkeeper", "bookkeeper-4.17.2", "bookkeeper-4.17",
             "pravega", "pravega-0.10", "pravega-0.11", "pravega-0.12", "client")
 # pravega/pravega has 11.0.11, which conda-forge lacks. Later builds are more tolerant: for example, they read current PKCS12 files.
 JAVA_11 = "11.0.9.1"

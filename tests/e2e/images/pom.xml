@@ -46,6 +46,15 @@
       </properties>
     </profile>
     <profile>
+      <id>zookeeper-3.8.0</id>
+      <properties>
+        <zookeeper.version>3.8.0</zookeeper.version>
+        <zookeeper.logging.group>ch.qos.logback</zookeeper.logging.group>
+        <zookeeper.logging>logback-classic</zookeeper.logging>
+        <zookeeper.logging.version>1.2.10</zookeeper.logging.version>
+      </properties>
+    </profile>
+    <profile>
       <id>zookeeper-3.9</id>
       <properties>
         <zookeeper.version>3.9.6</zookeeper.version>
@@ -109,6 +118,13 @@
       <properties>
         <bookkeeper.version>4.17.3</bookkeeper.version>
         <bookkeeper.metrics.provider>otel-metrics-provider</bookkeeper.metrics.provider>
+      </properties>
+    </profile>
+    <profile>
+      <id>bookkeeper-4.17.2</id>
+      <properties>
+        <bookkeeper.version>4.17.2</bookkeeper.version>
+        <bookkeeper.metrics.provider>prometheus-metrics-provider</bookkeeper.metrics.provider>
       </properties>
     </profile>
     <profile>

@@ -22,7 +22,7 @@ public class Zu {
             }
         };
         int status;
-        try (ZooKeeperAdmin zk = new ZooKeeperAdmin(args[1], 10_000, watcher)) {
+        try (ZooKeeperAdmin zk = new ZooKeeperAdmin(args[1], 3_000, watcher)) {
             connected.await();
             status = run(zk, args);
         } catch (KeeperException e) {
@@ -72,29 +72,22 @@ public class Zu {
         }
     }
 
-    /** Makes the folders down to root. 0: the caller is the first and shall go on; 1: another one has made the metadata. */
+    /** Creates the znodes down to root. Returns 1 if the metadata exists. The lock of the real script ends with its session, so it has no effect. */
     private static int first(ZooKeeperAdmin zk, String root, String made) throws Exception {
         for (int end = root.indexOf('/', 1); ; end = root.indexOf('/', end + 1)) {
-            create(zk, end < 0 ? root : root.substring(0, end), CreateMode.PERSISTENT);
+            create(zk, end < 0 ? root : root.substring(0, end));
             if (end < 0) {
                 break;
             }
         }
-        while (zk.exists(made, false) == null) {
-            if (create(zk, root + "/bkInitLock", CreateMode.PERSISTENT)) {
-                return 0;
-            }
-            Thread.sleep(1000);
-        }
-        return 1;
+        return zk.exists(made, false) == null ? 0 : 1;
     }
 
-    private static boolean create(ZooKeeperAdmin zk, String path, CreateMode mode) throws Exception {
+    private static void create(ZooKeeperAdmin zk, String path) throws Exception {
         try {
-            zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
-            return true;
+            zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         } catch (KeeperException.NodeExistsException e) {
-            return false;
+            // Another bookie has created it.
         }
     }
 }

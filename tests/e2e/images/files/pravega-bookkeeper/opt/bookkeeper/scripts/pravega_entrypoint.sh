@@ -42,8 +42,11 @@ until timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && cat <&3
     echo "waiting for ZooKeeper at $BK_zkServers"
     sleep 1
 done
-# One bookie creates the metadata, and the others wait for it.
+if [[ -z $(find "${folders[@]}" "$BK_indexDirectories" -type f 2>/dev/null) ]]; then
+    "$home/bin/bookkeeper" shell bookieformat -nonInteractive -force -deleteCookie || true
+fi
+# Several bookies can try to create the metadata. The others exit with code 0, and their containers restart.
 if java -XX:TieredStopAtLevel=1 -Xverify:none -cp "$home/lib/*:/opt/libs/zu.jar" Zu first "$BK_zkServers" "$root" "$BK_zkLedgersRootPath/available/readonly"; then
-    "$home/bin/bookkeeper" shell initnewcluster
+    "$home/bin/bookkeeper" shell initnewcluster || exit 0
 fi
 "$home/bin/bookkeeper" bookie

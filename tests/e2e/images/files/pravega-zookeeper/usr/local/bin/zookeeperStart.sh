@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Imitates the start script of pravega/zookeeper: it joins the ensemble behind the headless Service, or starts one as member 1.
-# Like the real one, it stays PID 1 and forwards no signals. It omits the wait for Envoy and the retries when DNS does not answer.
-set -e
+# Like the real one, it stays PID 1 and forwards no signals. It omits the wait for Envoy.
+set -ex
 # shellcheck source=common.sh
 . /usr/local/bin/common.sh
 
@@ -9,7 +9,11 @@ known=false
 [[ -f /data/myid && $(cat /data/myid) == "$id" && -f $static && -f $dynamic ]] && known=true
 
 active=false
-if getent hosts "$DOMAIN"; then active=true; fi
+for _ in {0..21}; do
+    if getent hosts "$DOMAIN"; then active=true; fi
+    if $active || getent hosts kubernetes.default.svc; then break; fi
+    sleep 2
+done
 
 if ! $known; then
     echo "$id" >/data/myid
@@ -20,8 +24,7 @@ fi
 if [[ -d /data/conf ]]; then
     # The server replaces the last line by the name of the configuration it last agreed on.
     last=$(tail -n 1 "$static")
-    { head -n -1 /conf/zoo.cfg; echo "$last"; } >"$static.new"
-    cat "$static.new" >"$static"
+    echo -e "$(head -n -1 /conf/zoo.cfg)\n$last" >"$static"
 else
     mkdir /data/conf
     cp /conf/zoo.cfg "$static"
