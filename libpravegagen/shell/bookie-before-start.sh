@@ -8,7 +8,7 @@ IFS=', ' read -ra ledgers <<<"${BK_ledgerDirectories:-/bk/ledgers}"
 # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
 while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
     echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
-    unset 'ledgers[-1]'
+    unset 'ledgers[${#ledgers[@]}-1]'
     BK_ledgerDirectories=${BK_ledgerDirectories%,*}
 done
 zookeeper() {

@@ -1,5 +1,7 @@
 # shellcheck shell=bash
 if [[ $0 == *zookeeperStart.sh ]]; then
+    # The image's script traces its commands, and the JVM options can contain passwords.
+    set +x
     # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
     export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError__OPTIONS__ $SERVER_JVMFLAGS"
     # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.

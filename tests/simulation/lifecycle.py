@@ -214,7 +214,7 @@ class Lifecycle:
         repair(world)
         world.old_input, world.installed = Input(world.deployment, Change("settled", settled)), dict(world.cluster.objects)
         if key != ZK:
-            world.input = Input(world.deployment, Change("settled", settled) + upgrade(key, "4.17.1" if "image" in world.deployment.specs[key] else "0.11.0"))
+            world.input = Input(world.deployment, Change("settled", settled) + upgrade(key, "4.17.2" if "image" in world.deployment.specs[key] else "0.11.0"))
             world.log(f"EVENT the user tries to downgrade {key[1]}")
             if (outcome := world.driver.run(world)).state != "rejected":
                 raise safety.ViolationError(1, f"the downgrade is {outcome.state}: {outcome.message}")

@@ -54,7 +54,7 @@ def volume(size, **fields):
 
 
 BOOKIES = {"replicas": 5, "zookeeperUri": "zk-client:2181", "version": "0.12.0"}
-APACHE_BOOKIES = {**BOOKIES, "image": {"imageSpec": {"repository": "apache/bookkeeper"}}, "version": "4.17.2"}
+APACHE_BOOKIES = {**BOOKIES, "image": {"imageSpec": {"repository": "apache/bookkeeper"}}, "version": "4.17.3"}
 PRAVEGA = {"version": "0.12.0", "zookeeperUri": "zk-client:2181", "pravega": {"controllerReplicas": 2, "segmentStoreReplicas": 3}}
 UPSTREAM_PRAVEGA = merged(PRAVEGA, {"bookkeeperUri": "bk-bookie-headless:3181", "pravega": {
     "segmentStoreResources": {"limits": {"cpu": "2", "memory": "8Gi"}}, "segmentStoreJVMOptions": ["-Xmx2g", "-XX:MaxDirectMemorySize=3g"],
@@ -116,7 +116,7 @@ def zookeeper_changes(deployment):
 def bookie_changes(deployment):
     spec = deployment.specs[BK]
     replicas = spec["replicas"]
-    changes = [*[scale(BK, replicas - 1, 16)] * 4, *[upgrade(BK, "4.17.3" if "image" in spec else "0.13.0")] * 2, scale(BK, replicas + 1, 1),
+    changes = [*[scale(BK, replicas - 1, 16)] * 4, *[upgrade(BK, "4.17.4" if "image" in spec else "0.13.0")] * 2, scale(BK, replicas + 1, 1),
                restart("bookie"),
                Change("expand the ledger volumes", {BK: {"storage": {"ledgerVolumeClaimTemplate": volume("40Gi")}}}, writes=7, is_one_way=True)]
     if "mode=operator" not in deployment.config:

@@ -135,7 +135,7 @@ class Scenarios(ScenarioCase):
         self.assertEqual(self.writes("template"), [])
 
     def test_orphaned_pods_are_not_replaced_while_one_is_missing(self):
-        self.start(HARDENED, upgrade(BK, "4.17.3"))
+        self.start(HARDENED, upgrade(BK, "4.17.4"))
         self.cluster.delete("StatefulSet", "bk-bookie", "Orphan")
         self.cluster.settle()
         self.cluster.lose_pod("bk-bookie-0")
@@ -151,7 +151,7 @@ class Scenarios(ScenarioCase):
         self.assertIn(code, outcome.details)
 
     def test_deleted_claims_block_a_rollout(self):
-        for change, claim in ((upgrade(BK, "4.17.3"), "ledger-bk-bookie-1"), (restart("bookie"), "journal-bk-bookie-0"),
+        for change, claim in ((upgrade(BK, "4.17.4"), "ledger-bk-bookie-1"), (restart("bookie"), "journal-bk-bookie-0"),
                               (CONFIGURE_ZOOKEEPER, "data-zk-2"), (upgrade(PV, "0.13.0"), "pravega-tier2")):
             with self.subTest(claim):
                 self.start(HARDENED, change)
@@ -176,9 +176,9 @@ class Scenarios(ScenarioCase):
             self.assert_rejected("PVG1904")
 
     def test_unfinished_rollout_permits_only_its_previous_version(self):
-        self.start(HARDENED, upgrade(BK, "4.17.3-missing"))
+        self.start(HARDENED, upgrade(BK, "4.17.4-missing"))
         self.assertEqual(self.driver.run(self.world).state, "blocked")
-        self.world.input = Input(HARDENED, upgrade(BK, "4.17.1"))
+        self.world.input = Input(HARDENED, upgrade(BK, "4.17.2"))
         self.assert_rejected("PVG1904")
         self.world.input = self.world.old_input
         self.finish()
@@ -349,7 +349,7 @@ class ApplyTest(KubectlScenarios, unittest.TestCase):
         self.driver.tear_down(self.world, False)
         with self.driver.connect(self.cluster) as gateway:
             output = self.driver.command(gateway, self.world.input, "plan", "--from-cluster")[1]
-        self.assertRegex(output, "StatefulSet/bk-bookie had version 4.17.2.*GitOps tools do not update")
+        self.assertRegex(output, "StatefulSet/bk-bookie had version 4.17.3.*GitOps tools do not update")
 
     def test_dry_run_prints_the_plan_and_writes_nothing(self):
         self.start(BOOKKEEPER, scale(BK, 4))

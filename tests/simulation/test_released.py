@@ -24,7 +24,7 @@ KNOWN_FAULTS = {
     "a finished upgrade can be downgraded": "invariant 1: the downgrade is done",
 }
 CHANGES = {
-    "upgrade": (HARDENED, CONFIGURE_ZOOKEEPER + upgrade(BK, "4.17.3") + upgrade(PV, "0.13.0")),
+    "upgrade": (HARDENED, CONFIGURE_ZOOKEEPER + upgrade(BK, "4.17.4") + upgrade(PV, "0.13.0")),
     "scale-down": (HARDENED, scale(BK, 4)),
     "scale-up": (HARDENED, scale(ZK, 5)),
     "restart": (HARDENED, restart("bookie")),

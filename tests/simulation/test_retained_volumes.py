@@ -175,17 +175,17 @@ class RuleTest(VolumeCase):
 
     def test_interrupted_upgrade_is_recorded(self) -> None:
         self.install(BOOKKEEPER)
-        self.interrupt({BK: {"version": "4.17.3"}}, "StatefulSet/bk-bookie template")
+        self.interrupt({BK: {"version": "4.17.4"}}, "StatefulSet/bk-bookie template")
         self.stop()
-        self.assert_blocked({}, "PVG1904 an upgrade to version 4.17.3")
-        self.finish({BK: {"version": "4.17.3"}})
+        self.assert_blocked({}, "PVG1904 an upgrade to version 4.17.4")
+        self.finish({BK: {"version": "4.17.4"}})
 
     def test_orphaned_pods_can_be_scaled_down_but_not_downgraded(self) -> None:
         self.install(BOOKKEEPER)
         self.cluster.delete("StatefulSet", "bk-bookie", "Orphan")
         self.cluster.settle()
         self.assertEqual(self.plan({BK: {"replicas": 4}})["blockers"], [])
-        self.assert_blocked({BK: {"version": "4.17.1"}}, "PVG1904")
+        self.assert_blocked({BK: {"version": "4.17.2"}}, "PVG1904")
         self.assert_blocked({BK: {"options": {"journalDirectories": "/bk/other"}}}, "PVG1903")
 
     def test_deleted_segment_stores_keep_their_storage(self) -> None:
@@ -241,7 +241,7 @@ class RuleTest(VolumeCase):
         self.install(BOOKKEEPER)
         self.stop()
         self.interrupt({BK: {"version": "4.99.0-missing"}}, "apply StatefulSet/")
-        self.assert_blocked({BK: {"version": "4.17.1"}}, "PVG1904.*4.17.2 to 4.17.1")
+        self.assert_blocked({BK: {"version": "4.17.2"}}, "PVG1904.*4.17.3 to 4.17.2")
         self.finish({})
 
     def test_directory_that_reached_only_the_config_map(self) -> None:

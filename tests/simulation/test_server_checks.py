@@ -11,7 +11,7 @@ from scenarios import CONFIGURE_ZOOKEEPER, HARDENED, LARGE_ZOOKEEPER, ZOOKEEPER,
 from world import Event, KilledError
 
 pytestmark = pytest.mark.usefixtures("driver")
-UPGRADE_BOOKIES = upgrade(BK, "4.17.3")
+UPGRADE_BOOKIES = upgrade(BK, "4.17.4")
 STORES = "pravega-pravega-segment-store"
 
 
@@ -71,7 +71,7 @@ class ServerChecks(ScenarioCase):
             self.cluster.apply(manifest)
         self.cluster.settle()
         images = {pod["spec"]["containers"][0]["image"] for pod in self.cluster.pods_of(self.cluster.get("StatefulSet", "bk-bookie"))}
-        self.assertEqual(images, {"apache/bookkeeper:4.17.3"})
+        self.assertEqual(images, {"apache/bookkeeper:4.17.4"})
 
     def test_rollout_stays_checked_after_a_sync_of_the_old_manifests(self):
         self.start(HARDENED, UPGRADE_BOOKIES, Event(events.reapply, "Pod/bk-bookie-4"), Event(crash("bk-bookie-0"), "bk-bookie template", writes=2))

@@ -12,9 +12,9 @@ from scenarios import BOOKKEEPER, CONFIGURE_ZOOKEEPER, LARGE_ZOOKEEPER, NO_CHANG
 
 pytestmark = pytest.mark.sampled
 CONTESTS = (
-    (BOOKKEEPER, upgrade(BK, "4.17.3"), restart("bookie")), (BOOKKEEPER, restart("bookie"), restart("bookie")),
-    (BOOKKEEPER, upgrade(BK, "4.17.3"), upgrade(BK, "4.17.3")), (BOOKKEEPER, scale(BK, 4), restart("bookie")),
-    (BOOKKEEPER, scale(BK, 4), NO_CHANGE), (BOOKKEEPER, scale(BK, 3), scale(BK, 4)), (BOOKKEEPER, upgrade(BK, "4.17.3"), scale(BK, 4)),
+    (BOOKKEEPER, upgrade(BK, "4.17.4"), restart("bookie")), (BOOKKEEPER, restart("bookie"), restart("bookie")),
+    (BOOKKEEPER, upgrade(BK, "4.17.4"), upgrade(BK, "4.17.4")), (BOOKKEEPER, scale(BK, 4), restart("bookie")),
+    (BOOKKEEPER, scale(BK, 4), NO_CHANGE), (BOOKKEEPER, scale(BK, 3), scale(BK, 4)), (BOOKKEEPER, upgrade(BK, "4.17.4"), scale(BK, 4)),
     (ZOOKEEPER, CONFIGURE_ZOOKEEPER, restart("zookeeper")), (LARGE_ZOOKEEPER, scale(ZK, 3), restart("zookeeper")),
 )
 

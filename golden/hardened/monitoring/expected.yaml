@@ -83,6 +83,8 @@ data:
         done
     fi
     if [[ $0 == *zookeeperStart.sh ]]; then
+        # The image's script traces its commands, and the JVM options can contain passwords.
+        set +x
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
@@ -615,7 +617,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-ab06b711
+  name: zk-size-3-f3f72c8f
   namespace: streams
 spec:
   backoffLimit: 10
@@ -632,6 +634,16 @@ spec:
         release: zk
         sidecar.istio.io/inject: "false"
     spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -745,6 +757,15 @@ spec:
         release: zk
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -915,6 +936,15 @@ spec:
         component: bookie
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -937,7 +967,7 @@ spec:
           # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
           while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
               echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
-              unset 'ledgers[-1]'
+              unset 'ledgers[${#ledgers[@]}-1]'
               BK_ledgerDirectories=${BK_ledgerDirectories%,*}
           done
           zookeeper() {
@@ -1205,6 +1235,16 @@ spec:
         component: pravega-segmentstore
         pravega_cluster: pv
     spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - args:
@@ -1474,6 +1514,15 @@ spec:
         pravega_cluster: pv
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
           - podAffinityTerm:
@@ -2062,7 +2111,7 @@ spec:
       annotations:
         description: "{{ $labels.pod }} has been failing to write to long-term storage for 15 minutes. Check its logs for the cause. Data accumulates on the bookies, so writes will be throttled and will eventually stop."
         summary: Pravega pv cannot write to long-term storage
-      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}[5m]) > 0 or max_over_time(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter",exception="StorageFullException"}[6h]) and on (pod, instance) (pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"} unless on (exported_container) increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"}[5m]) > 0)) > 0
+      expr: max by (pod) (changes(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter"}[5m]) > 0 or (increase(pravega_segmentstore_bookkeeper_total_write_latency_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"}[5m]) > 0 and on (pod, exported_container) increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"}[5m]) == 0) or max_over_time(pravega_logged_errors_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="StorageWriter",exception="StorageFullException"}[6h]) and on (pod, instance) (pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"} unless on (exported_container) increase(pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+"}[5m]) > 0)) > 0
       for: 15m
       labels:
         namespace: streams

@@ -35,6 +35,8 @@ data:
         done
     fi
     if [[ $0 == *zookeeperStart.sh ]]; then
+        # The image's script traces its commands, and the JVM options can contain passwords.
+        set +x
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
@@ -274,7 +276,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-42562cd2
+  name: zk-size-3-88c9f91e
   namespace: streams
 spec:
   backoffLimit: 10
@@ -291,6 +293,16 @@ spec:
         release: zk
         sidecar.istio.io/inject: "false"
     spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -407,6 +419,15 @@ spec:
         release: zk
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:

@@ -185,6 +185,8 @@ data:
         done
     fi
     if [[ $0 == *zookeeperStart.sh ]]; then
+        # The image's script traces its commands, and the JVM options can contain passwords.
+        set +x
         # Exit on OutOfMemoryError. By default, zkServer.sh writes a heap dump to the data volume and sends a signal that PID 1 ignores.
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
@@ -1114,7 +1116,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-59f937dc
+  name: zk-size-3-c8849c11
   namespace: streams
 spec:
   backoffLimit: 10
@@ -1131,6 +1133,16 @@ spec:
         release: zk
         sidecar.istio.io/inject: "false"
     spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -1241,6 +1253,15 @@ spec:
         release: zk
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -1408,6 +1429,15 @@ spec:
         component: bookie
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -1430,7 +1460,7 @@ spec:
           # A tool can update the ConfigMap although the API server rejects the StatefulSet with the new volume.
           while [[ $BK_allowStorageExpansion != true && -f ${ledgers[0]}/current/VERSION && ! -d ${ledgers[-1]} ]]; do
               echo "Ignoring the ledger directory ${ledgers[-1]}, which has no volume. To add it, run pravegagen apply."
-              unset 'ledgers[-1]'
+              unset 'ledgers[${#ledgers[@]}-1]'
               BK_ledgerDirectories=${BK_ledgerDirectories%,*}
           done
           zookeeper() {
@@ -1684,6 +1714,15 @@ spec:
         pravega_cluster: pv
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -1958,6 +1997,15 @@ spec:
         pravega_cluster: pv
     spec:
       affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
           - podAffinityTerm:

@@ -279,9 +279,12 @@ void finish_pod(const WorkloadModel& workload, kube::PodTemplate& pod) {
       object_at(object_at(pod.merged, "metadata"), "annotations").set(kDisposableVolumesAnnotation, join(disposable, ","));
     }
   }
-  if (workload.zone.empty()) return;
-  // The zone is added last, because a patch replaces the list of node selector terms entirely.
-  placement::require_zone(workload.zone, pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity"));
+  // Node affinity is added last, because a patch replaces its lists entirely.
+  const auto affinity = [&]() -> Value& {
+    return pod.merged.is_null() ? pod.spec.affinity : object_at(object_at(pod.merged, "spec"), "affinity");
+  };
+  if (workload.prefers_amd64) placement::prefer_amd64(affinity());
+  if (!workload.zone.empty()) placement::require_zone(workload.zone, affinity());
 }
 
 kube::StatefulSet stateful_set(const WorkloadModel& workload, std::string_view service, kube::PodTemplate&& pod) {

@@ -44,6 +44,9 @@ void check_jvm(const CheckedServer& server);
 // Checks the quorums, the session timeouts and the DNS cache (stall_rules.cc). `zookeeper` is the server's ensemble, or nullptr.
 void check_stalls(const CheckedServer& server, std::span<const ActiveProperty> properties, const ZookeeperResource* zookeeper);
 
+// Checks a segment store's settings against the limits of its long-term storage (storage_rules.cc).
+void check_storage_limits(const CheckedServer& server, std::span<const ActiveProperty> properties);
+
 // Checks the data directories, the network namespace and the variables of the start scripts (pod_rules.cc).
 void check_pod(const CheckedServer& server);
 

@@ -304,6 +304,7 @@ class ServerRules {
       if (config->component == Component::segment_store) {
         check_published_address(server, servers_.segment_store_certificate(&resource), servers_.has_policies());
         check_credentials_plugin(server);
+        check_storage_limits(server, properties);
       }
       for (const auto& [setting, cause] : properties) {
         if (!cause || cause.route == Cause::Route::option || cause.route == Cause::Route::field || !setting->reference.empty()) continue;

@@ -194,6 +194,13 @@ constexpr DeltaRow kRows[] = {
      "0.1"},
     {"D45", "Deployment", "spec/template/spec/tolerations", "evicts controllers from a failed node after 20 seconds instead of 5 minutes",
      "segment containers do not move while no controller runs", kApi, "0.1"},
+    {"D46", "StatefulSet|Deployment", "spec/template/spec/affinity/nodeAffinity", "prefers amd64 nodes for the `pravega/*` images",
+     "these images are built only for amd64, so they fail on the other nodes of a cluster with both architectures", kApi, "0.1"},
+    {"D47", "ConfigMap", "data/JAVA_OPTS",
+     "turns off the joining of chunks for S3 and appends for Azure, and limits the uploads to Google Cloud Storage",
+     "S3 rejects the copy that joins small transactions, an Azure blob accepts at most 50,000 appends, and each upload to Google needs 30 "
+     "MiB of heap",
+     kProcesses, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

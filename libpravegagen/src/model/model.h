@@ -237,7 +237,8 @@ struct WorkloadModel {
   std::vector<ScratchModel> scratch;
   std::vector<std::string> disposable_volumes;  // Cluster Autoscaler may discard these emptyDirs.
   bool read_only_root = false;
-  Value job_metadata;  // The user's labels and annotations for the pods of Jobs, or null.
+  bool prefers_amd64 = false;  // The image is one of the Pravega project's, which exist only for amd64, or a copy of one.
+  Value job_metadata;          // The user's labels and annotations for the pods of Jobs, or null.
   std::vector<PreparationModel> preparations;
   std::optional<SecretPropertiesModel> secret_properties;
   kube::Command pre_stop;

@@ -7,6 +7,7 @@ namespace pvg::placement {
 namespace {
 
 constexpr std::int32_t kPreferredWeight = 100;
+constexpr std::string_view kPreferredRules = "preferredDuringSchedulingIgnoredDuringExecution";
 
 }  // namespace
 
@@ -40,9 +41,9 @@ bool selects(const Value& selector, const Value& labels) {
 
 Value apart_on_hosts(const Value& selector, bool required) {
   const Value term = Value::map({{"labelSelector", selector}, {"topologyKey", kHostLabel}});
-  const Value rule = required ? Value::map({{kRequiredRules, Value::list({term})}})
-                              : Value::map({{"preferredDuringSchedulingIgnoredDuringExecution",
-                                             Value::list({Value::map({{"podAffinityTerm", term}, {"weight", kPreferredWeight}})})}});
+  const Value rule =
+      required ? Value::map({{kRequiredRules, Value::list({term})}})
+               : Value::map({{kPreferredRules, Value::list({Value::map({{"podAffinityTerm", term}, {"weight", kPreferredWeight}})})}});
   return Value::map({{"podAntiAffinity", rule}});
 }
 
@@ -66,6 +67,20 @@ void require_zone(std::string_view zone, Value& affinity) {
     term.set("matchExpressions", Value(std::move(expressions)));
   }
   required.set("nodeSelectorTerms", Value(std::move(terms)));
+}
+
+void prefer_amd64(Value& affinity) {
+  constexpr std::string_view kLabel = "kubernetes.io/arch";
+  Value& nodes = object_at(affinity, "nodeAffinity");
+  Value::List terms = items(at(nodes, kPreferredRules));
+  for (const Value& term : terms) {
+    for (const Value& expression : items(at(term, {"preference", "matchExpressions"}))) {
+      if (expression.text_at("key").ends_with(kLabel)) return;
+    }
+  }
+  const Value is_amd64 = Value::map({{"key", kLabel}, {"operator", "In"}, {"values", Value::list({"amd64"})}});
+  terms.push_back(Value::map({{"preference", Value::map({{"matchExpressions", Value::list({is_amd64})}})}, {"weight", kPreferredWeight}}));
+  nodes.set(kPreferredRules, Value(std::move(terms)));
 }
 
 Value spread(std::string_view topology_key, Binding binding, const Value& selector) {

@@ -26,6 +26,9 @@ inline constexpr std::string_view kRequiredRules = "requiredDuringSchedulingIgno
 // Restricts an affinity to the nodes of one zone. Node selector terms are ORed, so the zone is added to each term.
 void require_zone(std::string_view zone, Value& affinity);
 
+// Adds a preference for amd64 nodes, unless the affinity has one about the architecture. A requirement would exclude emulation.
+void prefer_amd64(Value& affinity);
+
 // The member of an object. If the member is not an object, it is replaced with an empty one.
 [[nodiscard]] Value& object_at(Value& object, std::string_view member);
 

@@ -7,6 +7,7 @@
 #include "catalog/bookie_directories.h"
 #include "catalog/compaction.h"
 #include "catalog/properties.h"
+#include "catalog/storage_limits.h"
 #include "resources/object_names.h"
 #include "resources/operator_values.h"
 #include "resources/spec_access.h"
@@ -86,6 +87,64 @@ void inherit_resources(const WorkloadModel& workload, std::string_view name_pref
   resources = server_resources(workload);
 }
 
+// The segment store's properties, to which hardened mode adds only those that the user has not set under any name.
+struct OfferedProperties {
+  const TextList& jvm_options;
+  const WorkloadModel& workload;
+  TextMap& properties;
+
+  [[nodiscard]] bool has_name(std::string_view name) const {
+    return properties.contains(name) || sets_jvm_option(workload, jvm_options, concat({"-D", name, "="}));
+  }
+  [[nodiscard]] bool is_given(std::string_view key) const {
+    const auto is_used = [&](const PropertyAlias& alias) { return has_name(alias.name()); };
+    return has_name(key) || std::ranges::any_of(aliases_of(*find_property(Product::pravega, key).property), is_used);
+  }
+  [[nodiscard]] bool has_value(std::string_view name, std::string_view value) const {
+    return option(properties, name) == value || sets_jvm_option(workload, jvm_options, concat({"-D", name, "=", value}));
+  }
+  void offer(std::string_view key, std::string value) const {
+    if (!is_given(key)) properties.set(key, std::move(value));
+  }
+};
+
+// Returns the value of TIER2_STORAGE, if the user sets that variable. A later source takes precedence, as in the pod.
+std::string_view storage_variable(const LongTermStorage& storage, const PravegaLinks& links, const WorkloadModel& workload) {
+  constexpr std::string_view kName = "TIER2_STORAGE";
+  std::string_view out = option(value_or_empty(value_or_empty(storage.custom).env), kName).value_or("");
+  if (links.variables != nullptr) out = option(links.variables->data, kName).value_or(out);
+  const auto read = [&](const Value& variables) {
+    for (const Value& one : items(variables)) {
+      if (one.text_at("name") == kName) out = one.text_at("value");
+    }
+  };
+  read(workload.pass_through.extra_env);
+  for (const Value& container : items(at(workload.pod_patch, {"spec", "containers"}))) {
+    if (container.text_at("name") == names::kSegmentStoreContainer) read(at(container, "env"));
+  }
+  return out;
+}
+
+// These settings are harmless for every type of storage, so a type counts even if another source overrides it.
+void add_storage_settings(const LongTermStorage& storage, const PravegaLinks& links, std::int64_t heap, const OfferedProperties& offered) {
+  namespace limits = storage_limits;
+  const std::string_view variable = storage_variable(storage, links, offered.workload);
+  const bool appends = !offered.has_value(limits::kAppends, "false");
+  for (const auto& [type, has_field] : {std::pair{"S3", storage.s3.has_value()},
+                                        {"EXTENDEDS3", storage.ecs.has_value()},
+                                        {"AZURE", storage.azure.has_value()},
+                                        {"GCP", storage.gcp.has_value()}}) {
+    if (!has_field && variable != type && !offered.has_value(limits::kType, type) &&
+        !offered.has_value("pravegaservice.storageImplementation", type))
+      continue;
+    if (limits::joins_by_multipart_copy(type, appends)) offered.offer(limits::kDefragmentation, "false");
+    if (std::string_view(type) == "GCP") offered.offer(limits::kThreads, std::to_string(limits::gcs_threads(heap)));
+    if (std::string_view(type) != "AZURE") continue;
+    offered.offer(limits::kAppends, "false");
+    offered.offer(limits::kIndexChunkSize, std::to_string(limits::kAzureBlockBytes));
+  }
+}
+
 }  // namespace
 
 void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables) {
@@ -114,18 +173,13 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
   offer("isForceGCAllowWhenNoSpace", "true");
 }
 
-void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper, const WorkloadModel& workload,
-                                std::int64_t direct_memory, TextMap& properties) {
-  const auto has_name = [&](std::string_view name) {
-    return properties.contains(name) ||
-           sets_jvm_option(workload, value_or_empty(pravega.segment_store_jvm_options), concat({"-D", name, "="}));
-  };
-  const auto is_given = [&](std::string_view key) {
-    return has_name(key) || std::ranges::any_of(aliases_of(*find_property(Product::pravega, key).property), has_name, &PropertyAlias::name);
-  };
-  const auto offer = [&](std::string_view key, std::int64_t value) {
-    if (!is_given(key)) properties.set(key, std::to_string(value));
-  };
+void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& links, const WorkloadModel& workload,
+                                const memory::Plan& memory, TextMap& properties) {
+  const OfferedProperties offered{value_or_empty(pravega.segment_store_jvm_options), workload, properties};
+  const auto offer = [&](std::string_view key, std::int64_t value) { offered.offer(key, std::to_string(value)); };
+  add_storage_settings(value_or_empty(pravega.longterm_storage), links, memory.heap, offered);
+  const std::int64_t direct_memory = memory.direct;
+  const BookkeeperResource* bookkeeper = links.bookkeeper;
   const std::int64_t volume =
       counted_bytes(bookkeeper == nullptr ? std::nullopt : value_or_empty(bookkeeper->spec.storage).ledger_volume_claim_template);
   // Ledgers are as large as the volume permits, because each one lengthens the container's next start (SystemJournal scans its epoch).
@@ -147,7 +201,7 @@ void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperReso
   for (const auto& [name, value] : {std::pair{"org.apache.bookkeeper.conf.readsystemproperties", "true"},
                                     {"ensemblePlacementPolicy", "org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy"},
                                     {"reorderReadSequenceEnabled", "true"}}) {
-    if (!has_name(name)) properties.set(name, value);
+    if (!offered.has_name(name)) properties.set(name, value);
   }
 
   // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
@@ -157,7 +211,7 @@ void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperReso
   constexpr std::string_view kTarget = "pravegaservice.cache.utilization.percent.target";
   const std::int64_t half = std::max<std::int64_t>(direct_memory / 2, 1);
   std::int64_t cache = half;
-  if (half < 1536 * kMebi && !is_given(kSize) && !is_given(kMost) && !is_given(kTarget)) {
+  if (half < 1536 * kMebi && !offered.is_given(kSize) && !offered.is_given(kMost) && !offered.is_given(kTarget)) {
     // The cache allocates memory on demand. It exceeds its half only to recover a log that was written with the default checkpoints.
     cache = std::max(half, std::min(direct_memory - (128 * kMebi), 640 * kMebi));
     const std::int64_t most = std::max<std::int64_t>(100 - (160 * kMebi * 100 / half), 50);

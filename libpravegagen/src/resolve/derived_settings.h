@@ -6,6 +6,8 @@
 #include <string_view>
 
 #include "model/model.h"
+#include "program/link.h"
+#include "resources/memory.h"
 #include "resources/resource.h"
 #include "value/quantity.h"
 
@@ -14,10 +16,9 @@ namespace pvg::hardened {
 // Adds the journal, entry log and garbage collection settings to the variables of the bookies.
 void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables);
 
-// Adds the limits for the segment store's cache and for the data that it keeps on the bookies. `bookkeeper` is null if it is not in the
-// input.
-void add_segment_store_settings(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper, const WorkloadModel& workload,
-                                std::int64_t direct_memory, TextMap& properties);
+// Adds the limits for the segment store's cache, for the data that it keeps on the bookies, and for its writes to long-term storage.
+void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& links, const WorkloadModel& workload,
+                                const memory::Plan& memory, TextMap& properties);
 
 inline constexpr std::string_view kProcessorCountOption = "-XX:ActiveProcessorCount=";
 

@@ -220,6 +220,7 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
   workload.pass_through.init_containers = hardened::pass_through(spec.init_containers, "[]Container");
   const std::string& account = value_or_empty(spec.service_account_name);
   hardened::harden_pod(platform, account.empty() ? names::bookie(resource.name) : account, !account.empty(), workload);
+  workload.prefers_amd64 = !is_apache_bookkeeper(spec);
   workload.pod_management_policy = "Parallel";  // a bad revision can be replaced by a good one without help
   workload.partition = 0;
   workload.min_ready_seconds = kBookieRejoinSeconds;

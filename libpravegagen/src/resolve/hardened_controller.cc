@@ -16,6 +16,7 @@
 #include "resources/memory.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/pravega_image.h"
 #include "value/quantity.h"
 
 namespace pvg::hardened {
@@ -83,6 +84,7 @@ void harden_controller_pod(const PravegaResource& resource, const Platform& plat
   user.pod_security_context = pass_through(pravega.controller_security_context, "PodSecurityContext");
   const std::string& account = value_or_empty(pravega.controller_service_account_name);
   harden_pod(platform, account.empty() ? names::controller(resource.name) : account, !account.empty(), workload);
+  workload.prefers_amd64 = !is_pravega_java17(value_or_empty(value_or_empty(pravega.image).repository));
   workload.termination_grace_period_seconds = kControllerGraceSeconds;
   workload.priority_class = platform.controller_priority;
   workload.pod_annotations = value_or_empty(pravega.controller_pod_annotations);

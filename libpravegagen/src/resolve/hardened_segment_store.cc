@@ -18,6 +18,7 @@
 #include "resources/memory.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/pravega_image.h"
 #include "resources/spec_access.h"
 #include "text/trim.h"
 #include "value/quantity.h"
@@ -85,6 +86,7 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   user.pod_security_context = pass_through(pravega.segment_store_security_context, "PodSecurityContext");
   const std::string& account = value_or_empty(pravega.segment_store_service_account_name);
   harden_pod(platform, account.empty() ? names::segment_store_account(resource.name) : account, !account.empty(), workload);
+  workload.prefers_amd64 = !is_pravega_java17(value_or_empty(value_or_empty(pravega.image).repository));
   workload.claims_when_deleted.clear();  // it has no claims of its own
   workload.claims_when_scaled.clear();
   workload.pod_management_policy = "Parallel";
@@ -168,7 +170,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
     const auto other = option(options_of_server, name);
     if (!other || value > *other) options_of_server.set(name, value);
   }
-  add_segment_store_settings(pravega, links.bookkeeper, workload, plan.direct, options_of_server);
+  add_segment_store_settings(pravega, links, workload, plan, options_of_server);
   resolve_security(resource, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
   resolve_object_store(resource, model, options_of_server);

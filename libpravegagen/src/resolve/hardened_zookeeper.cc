@@ -102,6 +102,7 @@ void harden_zookeeper_pod(const ZookeeperResource& resource, const Platform& pla
   user.pod_security_context = hardened::pass_through(pod.security_context, "PodSecurityContext");
   const std::string& account = value_or_empty(pod.service_account_name);
   hardened::harden_pod(platform, account.empty() ? names::zookeeper_account(resource.name) : account, !account.empty(), workload);
+  workload.prefers_amd64 = !is_official_zookeeper(spec);
   const Value pull_secrets = hardened::pass_through(pod.image_pull_secrets, "[]LocalObjectReference");
   if (pull_secrets.is_list()) {
     for (const Value& secret : pull_secrets.items()) {

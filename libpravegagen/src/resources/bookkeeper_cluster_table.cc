@@ -201,7 +201,7 @@ const Table& table_of<BookkeeperClusterSpec>() {
                               .zero_is_unset = true,
                               .omit_zero = true}),
       field<&Spec::version>("version", {.doc = "Tag of the bookie image. With `pravega/bookkeeper`, use the Pravega version (0.7 or "
-                                               "later). With `apache/bookkeeper`, use the BookKeeper version (4.17 or later).",
+                                               "later). With `apache/bookkeeper`, use the BookKeeper version (4.17.2 or later).",
                                         .operator_default = "0.11.0",
                                         .hardened_default = "0.13.0",
                                         .format = Format::version,

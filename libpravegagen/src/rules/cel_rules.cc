@@ -58,7 +58,12 @@ constexpr std::array kSupportedBookieRules = {
             "!has(self.image) || !has(self.image.imageSpec) || !has(self.image.imageSpec.repository) || "
             "!self.image.imageSpec.repository.endsWith('apache/bookkeeper') || (has(self.version) && "
             "self.version.matches('^(4\\\\.(1[7-9]|[2-9][0-9])|[5-9])\\\\.'))",
-            "pravegagen's hardened mode requires apache/bookkeeper 4.17.0 or later: set version to the BookKeeper version"}};
+            "pravegagen's hardened mode requires apache/bookkeeper 4.17.2 or later: set version to the BookKeeper version"},
+    CelRule{"",
+            "!has(self.image) || !has(self.image.imageSpec) || !has(self.image.imageSpec.repository) || "
+            "!self.image.imageSpec.repository.endsWith('apache/bookkeeper') || !has(self.version) || "
+            "!(self.version in ['4.17.0', '4.17.1']) || (has(self.options) && 'ledgerStorageClass' in self.options)",
+            "the bookies of apache/bookkeeper 4.17.0 and 4.17.1 do not start: set version to 4.17.2 or later"}};
 
 #define PVG_VERSION_BELOW(minors) "has(self.version) && self.version.matches('^v?0+\\\\.0*(" minors ")\\\\.[0-9]')"
 #define PVG_STORED(kind) "has(self.pravega) && has(self.pravega.longtermStorage) && has(self.pravega.longtermStorage." kind ")"

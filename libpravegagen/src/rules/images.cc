@@ -39,6 +39,34 @@ void check_tag(const std::optional<std::string>& tag, PathMaker path, DecodeCont
                   "use the tag of a specific version");
 }
 
+void warn_untested(const FieldPath& path, std::string_view tested, std::string_view field, std::string_view value, DecodeContext& context) {
+  context.warning(Code::unknown_release, path,
+                  concat({"hardened mode is tested with ", tested, ", so its start scripts and probes might not work with this version"}),
+                  set_hint(field, value) + ", or test this version and waive the warning");
+}
+
+void check_apache_version(const BookkeeperClusterSpec& spec, DecodeContext& context) {
+  const std::string& version = value_or_empty(spec.version);
+  const FieldPath path = field_path<&BookkeeperClusterSpec::version>();
+  const std::string hint = set_hint("version", kMaintainedBookkeeper);
+  if (version.empty() || is_version_below(version, "4.17.0")) {
+    context.error(Code::unsupported_version, path,
+                  (version.empty() ? "no version is set" : quoted(version) + " is not supported") +
+                      "; with the apache/bookkeeper image, spec.version must be a BookKeeper version, 4.17.2 or later",
+                  hint);
+  } else if (is_version_below(version, "4.17.2")) {
+    // These releases combine ZooKeeper 3.8 with commons-cli 1.2. Existing bookies with DbLedgerStorage start without that client.
+    const std::string problem = "the ZooKeeper command-line client of apache/bookkeeper 4.17.0 and 4.17.1 does not work, so the bookies ";
+    if (value_or_empty(spec.options).contains("ledgerStorageClass")) {
+      context.warning(Code::unsupported_version, path, problem + "of a new cluster do not start", hint);
+    } else {
+      context.error(Code::unsupported_version, path, problem + "do not start", hint);
+    }
+  } else if (normalize_version(version) && !is_version_below(version, "4.18.0")) {
+    warn_untested(path, "apache/bookkeeper 4.17", "version", kMaintainedBookkeeper, context);
+  }
+}
+
 }  // namespace
 
 // ValidatePravegaVersion.
@@ -112,14 +140,14 @@ void supported_version(const PravegaResource& resource, DecodeContext& context) 
 void supported_version(const BookkeeperResource& resource, DecodeContext& context) {
   const std::string& version = value_or_empty(resource.spec.version);
   if (is_apache_bookkeeper(resource.spec)) {
-    if (!version.empty() && !is_version_below(version, "4.17.0")) return;
-    context.error(Code::unsupported_version, field_path<&BookkeeperClusterSpec::version>(),
-                  (version.empty() ? "no version is set" : quoted(version) + " is not supported") +
-                      "; with the apache/bookkeeper image, spec.version must be a BookKeeper version, 4.17 or later",
-                  set_hint("version", kMaintainedBookkeeper));
+    check_apache_version(resource.spec, context);
     return;
   }
-  if (version.empty() || !normalize_version(version) || !is_version_below(version, "0.7.0")) return;
+  if (version.empty() || !normalize_version(version) || !is_version_below(version, "0.10.0")) return;
+  if (!is_version_below(version, "0.7.0")) {
+    warn_untested(field_path<&BookkeeperClusterSpec::version>(), "pravega/bookkeeper 0.10 to 0.13", "version", "0.13.0", context);
+    return;
+  }
   context.error(
       Code::unsupported_version, field_path<&BookkeeperClusterSpec::version>(),
       "hardened mode requires pravega/bookkeeper 0.7 or later, because its probes use a readiness endpoint that older versions do not have",
@@ -188,14 +216,22 @@ void supported_ensemble_image(const ZookeeperResource& resource, DecodeContext& 
     // A tag of the official image that starts with another number is old too, unless the user says that the image is a rebuild.
     const std::string_view version =
         image.version || image.distribution ? zookeeper_version(image) : std::string_view(tag).substr(0, tag.find('-'));
-    if (!is_zookeeper_below(version, "3.8.0")) return;
     const char* field = image.version ? "version" : "tag";
+    if (!is_zookeeper_below(version, "3.8.0")) {
+      if (normalize_version(concat({version, ".0"})) && !is_zookeeper_below(version, "3.10.0"))
+        warn_untested(field_path<&ZookeeperClusterSpec::image>() / field, "ZooKeeper 3.8 and 3.9", field, kMaintainedZookeeper, context);
+      return;
+    }
     context.error(Code::unsupported_version, field_path<&ZookeeperClusterSpec::image>() / field,
                   "hardened mode requires ZooKeeper 3.8 or later; older versions are end of life", set_hint(field, kMaintainedZookeeper));
     return;
   }
   if (!repository.empty() && !repository.ends_with("pravega/zookeeper")) return;
-  if (tag.empty() || !normalize_version(tag) || !is_version_below(tag, "0.2.11")) return;
+  if (tag.empty() || !normalize_version(tag) || !is_version_below(tag, "0.2.15")) return;
+  if (!is_version_below(tag, "0.2.11")) {
+    warn_untested(field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(), "pravega/zookeeper 0.2.15", "tag", "0.2.15", context);
+    return;
+  }
   context.error(Code::unsupported_version, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>(),
                 "hardened mode requires pravega/zookeeper 0.2.11 or later; older images must run as root", "set `tag: 0.2.15`");
 }

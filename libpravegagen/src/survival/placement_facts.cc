@@ -77,7 +77,7 @@ bool avoids(const PlacedPods& one, const PlacedPods& other) {
 bool has_node_pool(const PlacedPods& pods) {
   const Value& spec = at(pods.pod_template, "spec");
   const auto tolerates_pool = [](const Value& one) { return !one.text_at("key").starts_with("node.kubernetes.io/"); };
-  return !at(spec, "nodeSelector").empty() || !at(spec, {"affinity", "nodeAffinity"}).empty() ||
+  return !at(spec, "nodeSelector").empty() || !at(spec, {"affinity", "nodeAffinity", kRequiredRules}).empty() ||
          std::ranges::any_of(items(at(spec, "tolerations")), tolerates_pool);
 }
 

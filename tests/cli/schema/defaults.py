@@ -133,10 +133,10 @@ def probes(component):
 
 def anti_affinity(component, settings=None):
     """Returns "required", "preferred" or "no"."""
-    affinity = pod(component, settings)["spec"].get("affinity")
-    if not affinity:
+    rules = pod(component, settings)["spec"].get("affinity", {}).get("podAntiAffinity")
+    if not rules:
         return "no"
-    (rule, (term,)), = affinity["podAntiAffinity"].items()
+    (rule, (term,)), = rules.items()
     assert term.get("podAffinityTerm", term)["topologyKey"] == "kubernetes.io/hostname"
     return rule.removesuffix("DuringSchedulingIgnoredDuringExecution")
 

@@ -5,7 +5,7 @@ import copy
 ZK, BK, PV, CONFIG, VARIABLES = "ZookeeperCluster", "BookkeeperCluster", "PravegaCluster", "RenderConfig", "ConfigMap"
 VERSIONS = {ZK: "zookeeper.pravega.io/v1beta1", BK: "bookkeeper.pravega.io/v1alpha1", PV: "pravega.pravega.io/v1beta1",
             CONFIG: "pravegagen.io/v1alpha1", VARIABLES: "v1"}
-TEXTS = ("edited", "8", "20Gi", "/edited", "edited:2181", "0.12.0", "0.13.1", "4.17.1", "edited.example.com")
+TEXTS = ("edited", "8", "20Gi", "/edited", "edited:2181", "0.12.0", "0.13.1", "4.17.2", "edited.example.com")
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}}
 DB_STORAGE = "org.apache.bookkeeper.bookie.storage.ldb.DbLedgerStorage"
 

@@ -1,0 +1,13 @@
+# Options that exceed the limits of Azure's append blobs.
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: pv, namespace: streams}
+spec:
+  zookeeperUri: zk-0.zk:2181,zk-1.zk:2181,zk-2.zk:2181
+  bookkeeperUri: bookies:3181
+  pravega:
+    options:
+      storage.appends.enable: "true"
+      writer.flush.size.bytes.max: "67108864"
+    longtermStorage:
+      azure: {container: streams, endpoint: "https://example.blob.core.windows.net", credentialsSecret: storage}

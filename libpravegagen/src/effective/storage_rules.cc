@@ -1,0 +1,66 @@
+// Rules about settings with which long-term storage rejects Pravega's writes.
+#include <algorithm>
+#include <string>
+
+#include "catalog/storage_limits.h"
+#include "effective/server_checks.h"
+#include "text/trim.h"
+
+namespace pvg::effective {
+
+namespace {
+
+// Reports at the property if the user has set it, and otherwise at the place that selects the storage.
+void require_value(const CheckedServer& server, std::span<const ActiveProperty> properties, std::string_view key, std::string_view value,
+                   const std::string& message) {
+  if (!server.config.property_or_default(key).known) return;
+  const auto given = [&](std::string_view name) {
+    return std::ranges::find_if(properties, [&](const ActiveProperty& one) { return one.cause && one.setting->name == name; });
+  };
+  if (const auto own = given(key); own != properties.end()) {
+    report_property(server, *own, Severity::warning, Code::storage_limit, message, value_hint(own->cause, *own->setting, value));
+    return;
+  }
+  const auto type = given(storage_limits::kType);
+  const Cause field{Cause::Route::field, &server.input.document, &at(server.input.document.root, {"spec", "pravega"})};
+  report(server.run, type != properties.end() ? type->cause : field, Severity::warning, Code::storage_limit, message,
+         concat({"set `", key, ": \"", value, "\"` in spec.pravega.options"}));
+}
+
+std::string stalls(std::string_view cause) {
+  return concat({cause, "; the segment stores then stop writing to long-term storage, and the bookies fill up"});
+}
+
+}  // namespace
+
+void check_storage_limits(const CheckedServer& server, std::span<const ActiveProperty> properties) {
+  namespace limits = storage_limits;
+  const ServerConfig& config = server.config;
+  const bool appends = config.is_enabled(limits::kAppends);
+  // Pravega ignores the minimum size if appends are turned off.
+  const bool skips_small_chunks = appends && config.amount("storage.concat.size.bytes.min") >= limits::kS3PartBytes;
+  if (limits::joins_by_multipart_copy(config.storage.type, appends) && config.is_enabled(limits::kDefragmentation) && !skips_small_chunks) {
+    require_value(server, properties, limits::kDefragmentation, "false",
+                  stalls("Pravega joins the chunks of transactions with a multipart copy, which S3 rejects for parts below 5 MiB"));
+  }
+  if (config.storage.type == "GCP" && config.memory.heap) {
+    const std::int64_t threads = limits::gcs_threads(*config.memory.heap);
+    if (config.amount(limits::kThreads) > 2.0 * static_cast<double>(threads)) {
+      require_value(server, properties, limits::kThreads, std::to_string(threads),
+                    "each storage thread needs 30 MiB of heap for an upload to Google Cloud Storage, so the segment stores can run out of "
+                    "memory when they flush many segments");
+    }
+  }
+  if (config.storage.type != "AZURE") return;
+  if (appends) {
+    require_value(server, properties, limits::kAppends, "false",
+                  stalls("with appends, the blob of a quiet segment reaches Azure's limit of 50,000 blocks after about 17 days"));
+  }
+  for (const std::string_view key : {std::string_view("writer.flush.size.bytes.max"), limits::kIndexChunkSize}) {
+    if (config.amount(key) <= limits::kAzureBlockBytes) continue;
+    require_value(server, properties, key, std::to_string(limits::kAzureBlockBytes),
+                  stalls(concat({"Azure rejects a block above 4 MiB, which ", key, " permits"})));
+  }
+}
+
+}  // namespace pvg::effective
