@@ -244,6 +244,8 @@ node_lane(server-health "ready pods whose servers cannot be spared" server-check
 node_lane(lost-data "lost volumes and metadata" replace unknown-data unknown-data-4.14 known-data-tls)
 node_lane(sustained-load "sustained writes" load-laptop load-replicated load-memory)
 node_lane(default-load "sustained writes with the defaults, and with a slow bookie" load-defaults slow-bookie)
+node_lane(workloads "an application on each type of long-term storage, and many streams" workload many-streams)
+node_lane(image-versions "the oldest accepted images, and storage that the nodes do not share" oldest-images node-local-storage)
 node_lane(restart-pauses "write pauses during restarts" pause-restarts)
 node_lane(drain-pauses "write pauses during node drains" pause-drains)
 node_lane(fault-pauses "write pauses while a server or a node does not respond" pause-faults)

@@ -32,17 +32,22 @@ class Surroundings:
     folder: pathlib.Path
     pravegagen: pathlib.Path
     outside: Callable[[], str] = lambda: ""
+    port: int = PORT
+
+    @property
+    def address(self) -> str:
+        return f"{OUTSIDE}:{self.port}"
 
     def apply(self, *objects: dict[str, Any]) -> None:
         self.stack.apply(*objects)
 
-    def start(self, program: str, *arguments: object, port: int = PORT) -> None:
+    def start(self, program: str, *arguments: object, port: int = 0) -> None:
         """A server outside of the Kubernetes cluster; ends with that."""
         path = subprocess.run([HERE / "stores.sh", program], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
         with (self.folder / "log").open("w") as log:
             subprocess.Popen([K, "--sh", path, *map(str, arguments)], stdout=log, stderr=log)
         try:
-            self.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port},retry=90")
+            self.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port or self.port},retry=90")
         except Failed:
             raise Failed((self.folder / "log").read_text()[-3000:]) from None
 
@@ -105,19 +110,19 @@ def node_ports(around: Surroundings) -> None:
 
 
 def amazon(around: Surroundings) -> None:
-    around.start("moto_server", "-H", OUTSIDE, "-p", PORT)
+    around.start("moto_server", "-H", OUTSIDE, "-p", around.port)
     signed_by = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
-    around.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", signed_by, f"http://{STORE}/example-streams")
+    around.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", signed_by, f"http://{around.address}/example-streams")
     around.apply(secret("s3", {"ACCESS_KEY_ID": "a", "SECRET_KEY": "b"}))
     around.outside = lambda: "pravega-pravega-controller-external.streams.example.com:9090"
 
 
 def azure(around: Surroundings) -> None:
-    around.start("azurite-blob", "--blobHost", OUTSIDE, "--blobPort", PORT, "--location", around.folder,
+    around.start("azurite-blob", "--blobHost", OUTSIDE, "--blobPort", around.port, "--location", around.folder,
                  "--skipApiVersionCheck", "--disableTelemetry")
     key = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="  # the emulator's own
     around.apply(secret("storage", {"CONNECTION_STRING": f"DefaultEndpointsProtocol=http;AccountName=devstoreaccount1;AccountKey={key};"
-                                                         f"BlobEndpoint=http://{STORE}/devstoreaccount1;"}))
+                                                         f"BlobEndpoint=http://{around.address}/devstoreaccount1;"}))
 
 
 def google(around: Surroundings) -> None:
@@ -126,10 +131,10 @@ def google(around: Surroundings) -> None:
     made = authority.issue("google", ["*.googleapis.com"])
     certificate, key = authority.folder / "tls.crt", authority.folder / "tls.key"
     (around.folder / "buckets/example-streams").mkdir(parents=True)
-    around.start("fake-gcs-server", "-host", OUTSIDE, "-scheme", "both", "-port", 443, "-port-http", PORT, "-backend", "memory",
+    around.start("fake-gcs-server", "-host", OUTSIDE, "-scheme", "both", "-port", 443, "-port-http", around.port, "-backend", "memory",
                  "-external-url", "https://storage.googleapis.com", "-cert-location", certificate, "-private-key-location", key,
                  "-data", around.folder / "buckets")
-    around.cluster.inside("ip", "address", "add", "10.0.0.2/24", "dev", "switch")
+    around.cluster.inside("ip", "address", "replace", "10.0.0.2/24", "dev", "switch")
     subprocess.Popen([K, "--sh", HERE / "tokens.py", "10.0.0.2", certificate, key], stderr=subprocess.DEVNULL)
     around.apply(secret("authorities", {"store.jks": made["truststore.jks"]}),
                  secret("storage", {"ACCOUNT_TYPE": "service_account", "PROJECT_ID": "streams", "PRIVATE_KEY_ID": "1", "PRIVATE_KEY": made["tls.key"],
@@ -168,7 +173,7 @@ def service_accounts(around: Surroundings) -> None:
 
 
 def nfs(around: Surroundings) -> None:
-    around.cluster.inside("ip", "address", "add", "10.0.0.2/24", "dev", "switch")
+    around.cluster.inside("ip", "address", "replace", "10.0.0.2/24", "dev", "switch")
     around.start("nfs", around.folder, port=2049)
 
 

@@ -38,17 +38,19 @@ class Client:
     The keyword arguments are its system properties. `acknowledged` is the result of an earlier writer, and `pod` has more fields of the pod.
     """
 
+    program = "Load"
+
     def __init__(self, stack: Stack, acknowledged: Sequence[int] = (), pod: Object | None = None, **properties: object) -> None:
         self.stack, self.name = stack, f"load-{next(NUMBERS)}"
         self.file = stack.cluster.state / self.name
         store = Store(print)
-        classes = store.compiled(HERE / "Load.java", "client")
+        classes = store.compiled(HERE / f"{self.program}.java", "client")
         controller = f"{'tls' if stack.trusts else 'tcp'}://{stack.outside or f'{stack.controller}:9090'}"
         properties = {"stream": self.name, "controller": controller, "org.slf4j.simpleLogger.defaultLogLevel": "error", **properties}
         # The optimizing compiler pays off only in a long run.
         level = 4 if properties.get("mebibytes", 0) > 2048 and "bytes_per_second" not in properties else 1
         words = [f"-XX:TieredStopAtLevel={level}", "-Xverify:none", "-XX:+UseSerialGC", "-Xmn256m", "-Xmx1g",
-                 *(f"-D{key}={value}" for key, value in properties.items()), "Load", *map(str, acknowledged)]
+                 *(f"-D{key}={value}" for key, value in properties.items()), self.program, *map(str, acknowledged)]
         if stack.outside:
             with self.file.open("w") as log:  # The process ends with the cluster.
                 subprocess.Popen([K, "--sh", "java", f"-Denough={self.file}.enough", "-cp", f"{classes}:{store.classpath('client')}", *words],
@@ -140,10 +142,6 @@ class Sized(Owner):
             kind = claim.split("-")[0]
             self.peaks[kind] = max(self.peaks.get(kind, 0), int(used.rstrip("%")))
 
-    def restarted(self) -> dict[str, object]:
-        return {pod["metadata"]["name"]: one["lastState"] for pod in self.stack.pods()
-                for one in pod["status"].get("containerStatuses", []) if one["restartCount"]}
-
     def run_load(self, during: Callable[[], object] = lambda: None, **properties: int) -> Object:
         """Every event must be verified, and no container may restart."""
         samples = itertools.count(1)
@@ -157,8 +155,9 @@ class Sized(Owner):
         try:
             result = Client(self.stack, **properties).finish(observe)
         finally:
-            if restarted := self.restarted():
-                raise Failed(f"containers restarted: {restarted}; peak usage in percent: {self.peaks}")
+            if self.stack.restarted():
+                exits = [one["lastState"] for pod in self.stack.pods() for one in pod["status"].get("containerStatuses", [])]
+                raise Failed(f"containers restarted: {self.stack.restarted()} {exits}; peak usage in percent: {self.peaks}")
         print(f"      {summary(result)}; peak usage in percent: {self.peaks}", flush=True)
         return result
 
@@ -180,11 +179,21 @@ def small(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 
 
 def laptop(cluster: Cluster, pravegagen: pathlib.Path) -> None:
-    owner = Sized(cluster, pravegagen, {})
+    """The JVMs use the optimizing compiler and see a node with 16 CPUs. Pravega's Java 11 does not see its limits under cgroup v2 either."""
+    def environment(container: str, *flags: str) -> Object:
+        variables = {"_JAVA_OPTIONS": " ".join(("-XX:TieredStopAtLevel=4", "-XX:ActiveProcessorCount=16", *flags)), "MALLOC_ARENA_MAX": "128"}
+        return {"spec": {"containers": [{"name": container, "env": [{"name": name, "value": value} for name, value in variables.items()]}]}}
+
+    whole_node = ("-XX:-UseContainerSupport", "-XX:+AlwaysActAsServerClassMachine")
+    owner = Sized(cluster, pravegagen, {
+        f"{ZK}.podTemplate": environment("zookeeper"), f"{BK}.podTemplate": environment("bookie"),
+        f"{PV}.pravega.controllerPodTemplate": environment("pravega-controller", *whole_node),
+        f"{PV}.pravega.segmentStorePodTemplate": environment("pravega-segmentstore", *whole_node)})
     owner.install()
-    owner.sustains(3 * 4096, 20)
-    with timed("the segment store recovers its log"):
-        owner.stack.recovers()
+    with owner.stack.peak_memory():
+        owner.sustains(3 * 4096, 20)
+        with timed("the segment store recovers its log"):
+            owner.stack.recovers()
 
 
 def defaults(cluster: Cluster, pravegagen: pathlib.Path) -> None:

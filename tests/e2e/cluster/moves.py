@@ -17,9 +17,11 @@ POLICIES = {f"{CONFIG}.networkPolicy.enabled": True}
 class Owner:
     """Somebody who has the laptop's file of `pravegagen init`, and changes it."""
 
-    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object]) -> None:
-        self.typist = Typist(cluster, pravegagen)
-        self.stack = Stack(cluster, "default", "pravega-pravega-controller")
+    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object], namespace: str = "") -> None:
+        self.typist = Typist(cluster, pravegagen, f"typist{namespace}")
+        self.stack = Stack(cluster, namespace or "default", "pravega-pravega-controller")
+        if namespace:
+            self.typist.types(f"kubectl create namespace {namespace}\nkubectl config set-context --current --namespace={namespace}\n")
         self.settings = settings
         self.input = "cluster.yaml"
         self.typist.types("pravegagen init > cluster.yaml\n")

@@ -19,9 +19,9 @@ commands.PATIENCE = 900
 class Typist:
     """Somebody with pravegagen, kubectl and an empty folder."""
 
-    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, **programs: str) -> None:
+    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, directory: str = "typist", **programs: str) -> None:
         """Other programs than kubectl that speak to the cluster are given by their paths."""
-        folder = cluster.state / "typist"
+        folder = cluster.state / directory
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
         config = folder / "kubeconfig"
