@@ -18,9 +18,12 @@ CORRECTIONS = {
         "status-kubectl": ["printed exit codes [1 5 3 1 1 2 2 2] are now [1 5 3 2 2 2]"],
         # The stub of zkCli.sh does not know `ls -R`, with which the Job now looks for bookies below every path that it deletes.
         "teardown-bookies-left": ["exit code 0 is now 1"],
+        # This is the exit code of jq, whose filter assumes that nodeAffinity has only required rules. The pods now also prefer amd64 nodes.
+        "zones-and-affinity": ["exit code 0 is now 5"],
     },
-    # These stubs do not know `ls -R` either.
-    "51a3a2b1": {"teardown-bookies-left": ["exit code 0 is now 1"], "teardown-ledger-path": ["exit code 0 is now 1"]},
+    # The reasons are the same as above.
+    "51a3a2b1": {"teardown-bookies-left": ["exit code 0 is now 1"], "teardown-ledger-path": ["exit code 0 is now 1"],
+                 "zones-and-affinity": ["exit code 0 is now 5"]},
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {
