@@ -22,3 +22,11 @@ metadata: {name: bk, namespace: streams}
 spec:
   zookeeperUri: old-client:2181
   image: {imageSpec: {repository: apache/bookkeeper, pullPolicy: IfNotPresent}}
+---
+apiVersion: bookkeeper.pravega.io/v1alpha1
+kind: BookkeeperCluster
+metadata: {name: early, namespace: streams}
+spec:
+  zookeeperUri: old-client:2181
+  version: 4.17.1
+  image: {imageSpec: {repository: apache/bookkeeper, pullPolicy: IfNotPresent}}
