@@ -49,6 +49,7 @@
       <id>zookeeper-3.8.0</id>
       <properties>
         <zookeeper.version>3.8.0</zookeeper.version>
+        <zookeeper.metrics.version>3.9.4</zookeeper.metrics.version>
         <zookeeper.logging.group>ch.qos.logback</zookeeper.logging.group>
         <zookeeper.logging>logback-classic</zookeeper.logging>
         <zookeeper.logging.version>1.2.10</zookeeper.logging.version>
