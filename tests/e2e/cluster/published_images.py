@@ -28,8 +28,8 @@ def node_local_storage(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     stack, claim = owner.stack, "pravega-tier2"
     owner.typist.types(f"{owner.command('render')} >objects.yaml\n"
                        "kubectl apply --server-side -l app.kubernetes.io/component=long-term-storage -f objects.yaml\n")
-    stack.kubectl("annotate", "pvc", claim, "volume.kubernetes.io/storage-provisioner=k8s.io/minikube-hostpath")
     stack.kubectl("wait", "pvc", claim, "--for=jsonpath={.status.phase}=Bound")
+    stack.kubectl("annotate", "--overwrite", "pvc", claim, "volume.kubernetes.io/storage-provisioner=k8s.io/minikube-hostpath")
     directory = cluster.state / "volumes" / cluster.get("pvc", claim)["metadata"]["uid"]
     kubelet = cluster.inside("pgrep", "-f", "^[^ ]*kubelet .*node-2").split()[0]
     cluster.inside("nsenter", "--target", kubelet, "--mount", "mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", directory)
