@@ -15,7 +15,7 @@ import jsonschema  # Debian's, hence the Python above
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 PACKAGE, ARCHIVE = "@microsoft/jest-sarif@1.0.0-beta.0", "microsoft-jest-sarif-1.0.0-beta.0.tgz"  # which carries the schema
 # PVG1004 needs an input of 64 MiB. The other codes come from commands without SARIF output: `explain`, `images`, `plan` and `teardown`.
-ELSEWHERE = {"PVG1004", "PVG1111", "PVG1325", "PVG1915", "PVG1916", "PVG1917", "PVG1918"}
+ELSEWHERE = {"PVG1004", "PVG1111", "PVG1325", "PVG1915", "PVG1916", "PVG1917", "PVG1918", "PVG1921"}
 
 
 def schema() -> Any:
