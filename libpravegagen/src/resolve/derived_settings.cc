@@ -175,7 +175,11 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
 
 void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& links, const WorkloadModel& workload,
                                 const memory::Plan& memory, TextMap& properties) {
-  const OfferedProperties offered{value_or_empty(pravega.segment_store_jvm_options), workload, properties};
+  TextList jvm_options = value_or_empty(pravega.segment_store_jvm_options);
+  if (links.variables != nullptr) {
+    for (const auto& [name, value] : links.variables->data) jvm_options.push_back(value);
+  }
+  const OfferedProperties offered{jvm_options, workload, properties};
   const auto offer = [&](std::string_view key, std::int64_t value) { offered.offer(key, std::to_string(value)); };
   add_storage_settings(value_or_empty(pravega.longterm_storage), links, memory.heap, offered);
   const std::int64_t direct_memory = memory.direct;
