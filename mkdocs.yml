@@ -73,6 +73,7 @@ nav:
       - C and C++: embedding.md
       - Go, Python and JavaScript: bindings.md
       - Writing an operator: embedding-operators.md
+      - The object graph: object-graph.md
   - Reference:
       - CLI: cli.md
       - Commands and flags: commands.md

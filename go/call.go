@@ -7,6 +7,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -30,8 +32,9 @@ type Request struct {
 	// Zero means 4 GiB, the maximum of WebAssembly. The native library cannot enforce a limit, and returns ErrUnsupported if one is set.
 	MemoryLimit int64
 
-	// Overlay applies overlays. It receives the objects as one JSON object, keyed by component and role, and returns the modified
-	// objects. If it is nil, an input that lists overlays is an error.
+	// Overlay changes the rendered objects. It receives them as one JSON object (see Object.MapPath), with the overlay files that the input
+	// lists, if there are any. It returns the modified objects. It can run several times in one call, and must always give the same result.
+	// If it is nil, an input that lists overlays is an error.
 	Overlay func(objects json.RawMessage, overlays []Overlay) (json.RawMessage, error)
 }
 
@@ -104,6 +107,12 @@ func CallContext(ctx context.Context, request Request) (*Answer, error) {
 	if request.MemoryLimit < 0 {
 		return nil, fmt.Errorf("%w: MemoryLimit must not be negative, got %d", ErrBadArgument, request.MemoryLimit)
 	}
+	if listed, _ := json.Marshal(request.Options["overlay"]); request.Overlay != nil && len(request.Inputs) > 0 && !bytes.Contains(listed, []byte(`"`)) {
+		options := map[string]any{}
+		maps.Copy(options, request.Options)
+		options["overlay"] = []string{""} // An overlay without a name stands for the function itself.
+		request.Options = options
+	}
 	var overlaid []Input
 	for {
 		line, output, err := exchange(ctx, request, overlaid)
@@ -113,7 +122,7 @@ func CallContext(ctx context.Context, request Request) (*Answer, error) {
 		if len(line.Overlays) == 0 {
 			return answerOf(line, output)
 		}
-		changed, err := request.Overlay(output, line.Overlays)
+		changed, err := request.Overlay(output, slices.DeleteFunc(line.Overlays, func(one Overlay) bool { return one.Name == "" }))
 		if err != nil {
 			return nil, fmt.Errorf("pravegagen: overlays: %w", err)
 		}

@@ -101,6 +101,21 @@ func ImagesContext(ctx context.Context, inputs []Input, options Options, format 
 	return run(ctx, Request{Action: "images", Inputs: inputs}, options, format)
 }
 
+// ObjectGraph is the part of the JSON output of [Graph] that describes the rendered objects. Pass it to Output.Decode.
+type ObjectGraph struct {
+	Objects []struct {
+		ID string // "KIND/NAMESPACE/NAME", or "KIND/NAME" without a namespace
+		Object
+	}
+	Edges []Edge
+}
+
+// Edge states that a rendered object uses or selects another object, which need not be rendered.
+type Edge struct {
+	From, To string // the IDs of the objects
+	Type     string // such as "mounts", "runsAs" or "selects"
+}
+
 // Graph draws the topology of pods, volumes and connections. It supports FormatHTML, FormatSVG, FormatMermaid, FormatDOT, FormatJSON
 // and FormatYAML.
 func Graph(inputs []Input, options Options, format Format) (*Output, error) {

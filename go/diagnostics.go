@@ -22,8 +22,11 @@ func (s Severity) String() string {
 	return word(map[Severity]string{SeverityWarning: "warning", SeverityError: "error"}, s)
 }
 
-// UnmarshalJSON reads "warning" or "error".
+// UnmarshalJSON reads "warning" or "error", or the number that json.Marshal writes.
 func (s *Severity) UnmarshalJSON(text []byte) error {
+	if json.Unmarshal(text, (*int32)(s)) == nil {
+		return nil
+	}
 	var word string
 	if err := json.Unmarshal(text, &word); err != nil {
 		return err

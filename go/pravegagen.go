@@ -129,6 +129,12 @@ type Options struct {
 	// Plan and Loop use them. The other functions ignore them.
 	Restart, Replace []string
 
+	// Overlay changes the rendered objects before they are checked. See Request.Overlay.
+	Overlay func(objects json.RawMessage, overlays []Overlay) (json.RawMessage, error)
+	// Owner becomes the controller of the rendered objects, except for PersistentVolumeClaims and cluster-scoped objects. It needs an
+	// APIVersion, a Kind, a Name and a UID. It is the same as spec.owner of the RenderConfig.
+	Owner *Reference
+
 	MemoryLimit int64 // see Request.MemoryLimit
 }
 
@@ -144,6 +150,14 @@ func (o Options) request(request Request, format Format) Request {
 	case request.Action == "validate" && len(request.Old) > 0:
 		options["accept"] = o.Accept
 	}
+	if o.Owner != nil {
+		owner, _ := json.Marshal(map[string]string{"apiVersion": o.Owner.APIVersion, "kind": o.Owner.Kind, "name": o.Owner.Name, "uid": o.Owner.UID})
+		setting := []string{"RenderConfig.spec.owner=" + string(owner)}
+		options["set"] = append(setting, o.Settings...)
+		if len(request.Old) > 0 {
+			options["old-set"] = setting
+		}
+	}
 	if o.Mode != ModeDefault {
 		options["mode"] = o.Mode.String()
 	}
@@ -153,7 +167,7 @@ func (o Options) request(request Request, format Format) Request {
 	if o.UnknownFields != UnknownStandard {
 		options["unknown-fields"] = o.UnknownFields.String()
 	}
-	request.Options, request.MemoryLimit = options, o.MemoryLimit
+	request.Options, request.Overlay, request.MemoryLimit = options, o.Overlay, o.MemoryLimit
 	return request
 }
 
@@ -166,7 +180,8 @@ type Object struct {
 	Component  string // the component that the object belongs to, such as "bookie"
 	Role       string // the object's role in that component, such as "headlessService"
 	JSON       json.RawMessage
-	Text       []byte // the file content, for formats that produce a directory
+	Text       []byte   // the file content, for formats that produce a directory
+	MapPath    []string // the keys that lead to the object in FormatMap and in an overlay, such as {"bookie", "statefulSet"}
 }
 
 // Map returns the object in the form that unstructured.Unstructured uses: integers are int64, and other numbers are float64.

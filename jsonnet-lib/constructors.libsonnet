@@ -787,6 +787,17 @@
     withCommonAnnotationsMixin(value):: { spec+: { commonAnnotations+: value } },
     // Adds an owner reference to the generated objects, so that deleting a custom resource also deletes its objects.
     withOwnerReferences(value):: { spec+: { ownerReferences: value } },
+    // A resource of any kind that owns the generated objects, such as the custom resource of your own operator.
+    withOwner(value):: { spec+: { owner: value } },
+    withOwnerMixin(value):: { spec+: { owner+: value } },
+    // API version of the owner, such as example.com/v1.
+    withOwnerApiVersion(value):: { spec+: { owner+: { apiVersion: value } } },
+    // Kind of the owner.
+    withOwnerKind(value):: { spec+: { owner+: { kind: value } } },
+    // Name of the owner.
+    withOwnerName(value):: { spec+: { owner+: { name: value } } },
+    // The `metadata.uid` of the live owner.
+    withOwnerUid(value):: { spec+: { owner+: { uid: value } } },
     // Number of nodes that can run the pods.
     withNodes(value):: { spec+: { nodes: value } },
     // Availability zones of the nodes, as values of the label `topology.kubernetes.io/zone`.

@@ -116,6 +116,7 @@ lane_test(server-parity NEEDS servers LOCKS maven servers-3 COMMAND ${servers} b
 lane_test(handover-current NEEDS servers LOCKS maven COMMAND sh -c "\"$@\" | cmp - libpravegagen/src/model/handover_jar.inc" sh
   ${python} scripts/generate/handover)
 lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
+lane_test(all-deployment-routes SECONDS 120 COMMAND ${python} tests/cli/routes/deployments.py ${tool} --all)
 lane_test(released-inputs COMMAND ${python} tests/differential/released.py ${tool})
 
 lane(sanitizers pull-requests "The unit tests, the CLI cases, the executor and the operator's logic under ASan and UBSan")
@@ -143,6 +144,8 @@ plane_test(api-server 3 "test_batch;test_definitions" SECONDS 120)
 lane_test(docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
 lane_test(operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator}::test_scenarios)
+lane_test(embedding-examples SECONDS 100 NEEDS ${plane_needs} c-loop library LOCKS servers-1
+  COMMAND ${python} ${pytest} -s tests/e2e/control-plane/test_embedding.py)
 
 set(gitops ${python} ${pytest} -s tests/e2e/gitops/test_gitops.py)
 lane(real-nodes pull-requests "Real nodes that serve a client, and a short run of Argo CD" e2e)

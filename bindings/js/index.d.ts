@@ -63,6 +63,8 @@ export interface ObjectInfo {
   name: string;
   component: string;
   role: string;
+  /** The keys that lead to the object in an ObjectMap. */
+  mapPath: string[];
   /** The content, for formats that return each object or file separately. */
   text?: string;
 }
@@ -86,7 +88,7 @@ export interface Request<O extends Options> {
   objects?: boolean;
   /** The positional arguments other than input files. */
   arguments?: string[];
-  /** Applies the overlays that the inputs list. Receives the objects, keyed by component and role, and returns the modified objects. */
+  /** Changes the rendered objects, and applies the overlay files that the inputs list, if there are any. It must always give the same result. */
   overlays?(objects: ObjectMap, overlays: { name: string; config: string }[]): unknown;
   /** The CLI flags, without dashes. `output` defaults to JSON for the commands in Results, and to the CLI's default for the others. */
   options?: O;
@@ -164,7 +166,7 @@ export class ApiError extends Error {
  * Timeouts use the system clock, unless you pass the option `now`.
  */
 export class Loop {
-  constructor(pravegagen: Call, client: Client);
+  constructor(pravegagen: Call, client: Client, settings?: Pick<Request<{}>, "overlays">);
   /** Reads the cluster and returns the next step without performing it. */
   preview(inputs: Inputs, options?: Options): Promise<Step>;
   /**

@@ -137,12 +137,14 @@ export async function load(source = new URL("../../go/pravegagen.wasm", import.m
     /** @type {Record<string, Text[]>} */
     const lists = Object.fromEntries(Object.entries({ inputs, old, live }).flatMap(([name, list]) => (list === undefined ? [] : [[name, texts(list)]])));
     if (overlays) lists.overlaid = [];
+    // An overlay without a name stands for the function itself.
+    const overlay = overlays && !options.overlay?.length ? [""] : options.overlay;
     for (;;) {
       const sizes = Object.entries(lists).map(([name, list]) => [name, list.map((one) => ({ name: one.name, size: one.bytes.length }))]);
-      const line = JSON.stringify({ action, ...others, options: { ...options, output }, ...Object.fromEntries(sizes) });
+      const line = JSON.stringify({ action, ...others, options: { ...options, overlay, output }, ...Object.fromEntries(sizes) });
       const { head, rest } = send([encoder.encode(`${line}\n`), ...Object.values(lists).flatMap((list) => list.map((one) => one.bytes))]);
       if (overlays && head.overlays.length > 0) {
-        const changed = overlays(JSON.parse(decoder.decode(rest)), head.overlays);
+        const changed = overlays(JSON.parse(decoder.decode(rest)), head.overlays.filter((/** @type {{ name: string }} */ one) => one.name));
         lists.overlaid.push({ name: "<overlays>", bytes: encoder.encode(JSON.stringify(changed)) });
         continue;
       }
@@ -185,11 +187,14 @@ export class ApiError extends Error {
 export class Loop {
   #call;
   #client;
+  #overlays;
   /** @type {string | undefined} */
   #progress;
 
-  /** @param {import("./index.d.ts").Call} call @param {import("./index.d.ts").Client} client */
-  constructor(call, client) {
+  /** @param {import("./index.d.ts").Call} call @param {import("./index.d.ts").Client} client
+   * @param {Pick<import("./index.d.ts").Request<{}>, "overlays">} [settings] */
+  constructor(call, client, settings) {
+    this.#overlays = settings?.overlays;
     this.#call = call;
     this.#client = client;
   }
@@ -201,7 +206,7 @@ export class Loop {
     const live = this.#progress ? [{ name: "progress", text: this.#progress }] : [];
     const now = options.now ?? `${new Date().toISOString().slice(0, 19)}Z`;
     for (;;) {
-      const { text } = this.#call("next", { inputs: resources, live, options: { ...options, now, output: "json" } });
+      const { text } = this.#call("next", { inputs: resources, live, overlays: this.#overlays, options: { ...options, now, output: "json" } });
       /** @type {import("./index.d.ts").Step} */
       const step = JSON.parse(text);
       if (step.state !== "read") return step;

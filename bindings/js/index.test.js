@@ -130,6 +130,25 @@ test("overlays change the objects", () => {
   };
   const { text } = pravegagen("render", { inputs: zk, overlays, options: { overlay: ["more.jsonnet"] } });
   assert.match(text, /replicas: 7/);
+  assert.equal(pravegagen("render", { inputs: zk, overlays }).text, text);
+});
+
+test("a loop applies its overlay function", async () => {
+  const cluster = emptyCluster();
+  const loop = new Loop(pravegagen, cluster, {
+    overlays(/** @type {any} */ objects) {
+      objects.zookeeper.statefulSet.metadata.labels.team = "streams";
+      return objects;
+    },
+  });
+  while ((await loop.step(zk)).state === "write");
+  assert.equal(cluster.stored.get("StatefulSet/zk").metadata.labels.team, "streams");
+});
+
+test("the graph has objects and edges", () => {
+  const { objects, edges } = pravegagen("graph", { inputs: zk, options: { output: "json" } }).result;
+  assert.deepEqual(objects.find((one) => one.id === "StatefulSet/s/zk")?.mapPath, ["zookeeper", "statefulSet"]);
+  assert.equal(edges.find((one) => one.type === "governedBy")?.to, "Service/s/zk-headless");
 });
 
 test("the version is that of the package", () => {

@@ -228,6 +228,8 @@ export interface ModeDifference {
 export interface Graph {
   parts: Part[];
   links: Link[];
+  objects: GraphObject[];
+  edges: Edge[];
 }
 
 export interface Part {
@@ -263,6 +265,27 @@ export interface Link {
   /** The index of the destination in parts, starting at 0. */
   to: number;
   ports: string;
+}
+
+export interface GraphObject {
+  /** KIND/NAMESPACE/NAME, or KIND/NAME for an object without a namespace. */
+  id: string;
+  apiVersion: string;
+  kind: string;
+  namespace: string;
+  name: string;
+  component: string;
+  role: string;
+  /** The keys that lead to the object in the format map and in an overlay. */
+  mapPath: string[];
+}
+
+export interface Edge {
+  /** The ID of a rendered object. */
+  from: string;
+  /** The ID of the object that it uses or selects, which need not be rendered. */
+  to: string;
+  type: "mounts" | "reads" | "runsAs" | "governedBy" | "connectsTo" | "binds" | "grantsTo" | "issues" | "scales" | "selects";
 }
 
 export interface Images {

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "cli/command.h"
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/plugin_completion.h"
+#include "cli/request.h"
 #include "cli/spelling.h"
 #include "io/files.h"
 #include "io/platform.h"

@@ -1,7 +1,9 @@
-/* Asks for the first step. The library answers with the objects that it needs; pass each answer under the ID of its read. */
+/* Asks for the first step. The library answers with the objects that it needs; pass each answer under the ID of its read.
+ * examples/c-loop has a complete loop. */
 #include <pravegagen/pravegagen.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 static const char resources[] =
     "apiVersion: zookeeper.pravega.io/v1beta1\n"
@@ -12,7 +14,9 @@ int main(void) {
   const pvg_input input = {"zk.yaml", resources, sizeof resources - 1};
   pvg_result *result = NULL;
   pvg_text step;
-  if (pvg_next(NULL, 0, &input, 1, NULL, &result) != PVG_OK) return 1;
+  pvg_options options = PVG_OPTIONS_INIT;
+  options.now = time(NULL);
+  if (pvg_next(NULL, 0, &input, 1, &options, &result) != PVG_OK) return 1;
   if (pvg_result_output(result, &step) != PVG_OK) return 1;
   printf("%.*s}\n", (int)strcspn(step.data, "}"), step.data);
   pvg_result_free(result);

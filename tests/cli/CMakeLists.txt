@@ -4,3 +4,5 @@ pravegagen_pytest(cli cli test_command_line.py)
 pravegagen_pytest(bookie-jobs cli jobs SAMPLED)
 # No report contains the value of a secret property.
 pravegagen_pytest(secrets cli secrets)
+# The edges of the object graph, and overlays that break them.
+pravegagen_pytest(edges cli test_edges.py)

@@ -22,7 +22,7 @@ TEST(Ownership, RecognizesEveryGeneratedObjectAndNoCopy) {
   std::size_t checked = 0;
   for (const Case& of : discover(in_project("golden"))) {
     Diagnostics diagnostics;
-    const pvg::Run run = compiled(of.sources, of.options, diagnostics);
+    const pvg::Run run = pvg::compile({of.sources, of.options, diagnostics});
     if (diagnostics.has_errors()) continue;
     const std::vector<ComparedObject> rendered = compared_objects(run.graph);
     std::vector<ComparedObject> workloads = rendered;

@@ -71,6 +71,7 @@ class ObjectInfo:
     component: str  #: the component that the object belongs to, such as "bookie"
     role: str  #: the object's role in that component, such as "headlessService"
     text: str = field(default="", repr=False)  #: the content, for formats that return each object or file separately
+    map_path: tuple[str, ...] = ()  #: the keys that lead to the object in the format "map" and in an overlay
 
 
 @dataclass(frozen=True)
@@ -191,7 +192,8 @@ def _objects(given: Iterable[dict[str, Any]], output: bytes) -> tuple[tuple[Obje
     for o in given:
         size = o.get("size", 0)
         text, output = output[:size], output[size:]
-        found.append(ObjectInfo(o["apiVersion"], o["kind"], o["namespace"], o["name"], o["component"], o["role"], text.decode()))
+        found.append(ObjectInfo(o["apiVersion"], o["kind"], o["namespace"], o["name"], o["component"], o["role"], text.decode(),
+                                tuple(o["mapPath"])))
     return tuple(found), output
 
 
@@ -207,7 +209,7 @@ def _reusable(options: Mapping[str, Any]) -> dict[str, Any]:
 
 def call(
     action: str, inputs: Sources = (), *, old: Sources | None = None, live: Sources | None = None, objects: bool = False,
-    arguments: Sequence[str] = (), overlays: _Overlays | None = None, format: str | None = None,
+    arguments: Sequence[str] = (), format: str | None = None,
     **options: Unpack[Options],
 ) -> Output[Any]:
     """Run a CLI command by name, with the same options as the CLI: ``call("plan", new, old=old).json().stages``.
@@ -216,14 +218,15 @@ def call(
     :param live: The live objects as kubectl prints them, like ``--live``.
     :param objects: True if ``inputs`` also contains Kubernetes objects instead of custom resources.
     :param arguments: The positional arguments other than input files.
-    :param overlays: A function that applies overlays. It receives the objects, keyed by component and role, and the overlays that the
-        inputs list. It returns the modified objects.
     :param format: The output format, like ``-o``. None selects JSON if :mod:`pravegagen.results` has a type for the command's result,
         and the command's default format otherwise.
     :raises InvalidInput: The inputs have errors.
     :raises BadArgument: The command does not support an option, or the value of an option is invalid.
     """
     given = {_WORDS.get(name, name.replace("_", "-")): value for name, value in _reusable(options).items() if value is not None}
+    overlays = given.pop("overlays", None)
+    if overlays and not given.get("overlay"):
+        given["overlay"] = [""]  # An overlay without a name stands for the function itself.
     special = (f"{action} --{name}" for name, value in given.items() if value is not False)
     shape = next((RESULTS[name] for name in special if name in RESULTS), RESULTS.get(action))
     output = format or ("json" if shape else None)
@@ -243,7 +246,7 @@ def _run(line: dict[str, Any], lists: dict[str, list[tuple[str, bytes]]], overla
         head, came = _answer(line, lists)
         if not head["overlays"] or overlays is None:
             break
-        changed = overlays(json.loads(came), head["overlays"])
+        changed = overlays(json.loads(came), [one for one in head["overlays"] if one["name"]])
         lists["overlaid"].append(("<overlays>", json.dumps(changed).encode()))
     diagnostics = tuple(map(_diagnostic, head["diagnostics"]))
     status = head["status"]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Literal, Optional, TypedDict
+from typing import Any, Callable, Literal, Optional, TypedDict
 
 from ._record import Record
 
@@ -11,6 +11,9 @@ from ._record import Record
 class Options(TypedDict, total=False):
     """The CLI flags, as keyword arguments. Passing None is the same as omitting the option."""
 
+    #: A function that changes the rendered objects. It receives them as a map (see ``ObjectInfo.map_path``), and the overlay files that
+    #: the inputs list, if there are any. It returns the modified objects, and must always give the same result.
+    overlays: Optional[Callable[[Any, list[dict[str, str]]], Any]]
     mode: Optional[str]  #: Rendering mode, hardened (default) or operator. Hardened mode applies production defaults for security and availability. Operator mode renders the objects that the upstream operators create. This option overrides the RenderConfig. Allowed values: hardened, operator.
     namespace: Optional[str]  #: Namespace for resources that do not set metadata.namespace.
     settings: Optional[Sequence[str]]  #: Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value, and the value is YAML.
@@ -198,6 +201,8 @@ class ModeDifference(Record):
 class Graph(Record):
     parts: list[Part]
     links: list[Link]
+    objects: list[GraphObject]
+    edges: list[Edge]
 
 
 class Part(Record):
@@ -230,6 +235,22 @@ class Service(Record):
 class Link(Record):
     to: int  #: The index of the destination in parts, starting at 0.
     ports: str
+
+
+class GraphObject(Record):
+    id: str  #: KIND/NAMESPACE/NAME, or KIND/NAME for an object without a namespace.
+    apiVersion: str
+    kind: str
+    namespace: str
+    name: str
+    component: str
+    role: str
+    mapPath: list[str]  #: The keys that lead to the object in the format map and in an overlay.
+
+
+class Edge(Record):
+    to: str  #: The ID of the object that it uses or selects, which need not be rendered.
+    type: Literal["mounts", "reads", "runsAs", "governedBy", "connectsTo", "binds", "grantsTo", "issues", "scales", "selects"]
 
 
 class Images(Record):

@@ -64,3 +64,14 @@ def test_supplies_the_time_unless_the_caller_does():
     loop = pravegagen.Loop(Cluster().read, pytest.fail)
     assert "lastTransitionTime" in str(loop.preview(STACK, namespace="default").statuses)
     assert "2020-01-02T03:04:05Z" in str(loop.preview(STACK, namespace="default", now="2020-01-02T03:04:05Z").statuses)
+
+
+def test_applies_an_overlay_function_without_a_file():
+    def add_label(objects, files):
+        assert files == []
+        objects["bookie"]["statefulSet"]["metadata"]["labels"]["team"] = "streams"
+        return objects
+
+    cluster = Cluster()
+    assert run(pravegagen.Loop(cluster.read, cluster.write), cluster, STACK, overlays=add_label).state == "done"
+    assert [one["metadata"]["name"] for one in cluster.all("StatefulSet") if "team" in one["metadata"]["labels"]] == ["bookkeeper-bookie"]

@@ -7,6 +7,7 @@
 #include "apply/update.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -32,31 +33,32 @@ std::string rejection_text(const Value& plan) {
   return out;
 }
 
-Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options) : session_(session) {
+Hook::Hook(std::string_view flag, Session& session, const Inputs& inputs, Request& request) : session_(session) {
   const std::vector<std::string_view> parts = pvg::split(flag, '@');
   if (parts.size() != 2 || parts[0].empty()) throw UsageError("--hook must be NAME@DIGEST, as 'render --argocd' generates it");
   // Argo CD would apply any difference from the manifests of the plugin without a plan.
-  if (parts[1] != pvg::checksum(pravegagen::render(inputs.list, options).output())) {
+  if (parts[1] != pvg::checksum(call("render", request, inputs.list).output())) {
     throw Stopped(
         kInvalidInput,
         "nothing was changed: the hook and the plugin render different manifests; set the parameter hookImage to the plugin's image, "
         "and then run 'argocd app terminate-op', because a running sync keeps its old parameters");
   }
-  state_ = {"v1", "ConfigMap", options.default_namespace, std::string(parts[0])};
+  state_ = {"v1", "ConfigMap", request.options.default_namespace, std::string(parts[0])};
   const Value state = Transport(session).find(state_);
   if (!state.is_null() && at(state, {"metadata", "labels"}).text_at("app.kubernetes.io/name") != kHookName)
     throw Stopped(kDifferences, "nothing was changed: " + state_.title() + " belongs to another application");
   const Value handled = parse_json(std::string(at(state, "data").text_at("handled")));
   const Value accepted = parse_json(std::string(at(state, "data").text_at("accepted")));
-  options.format = pravegagen::Format::json;
-  const Value all = parse_json(std::string(pravegagen::fill_defaults(inputs.list, options).output()));
+  request.format = PVG_FORMAT_JSON;
+  const Value all = parse_json(std::string(call("default", request, inputs.list).output()));
   for (Value resource : all.find("items") == nullptr ? Value::List{all} : items(at(all, "items"))) {
     const Value requests = reconcile::written_requests(resource);
     // A request that the resource already has in its first sync counts as handled.
     const Value* known = handled.find(reconcile::resource_title(resource));
     resource.set("status", Value::map({{"pravegagen", Value::map({{"handled", known == nullptr ? requests : *known}})}}));
-    reconcile::add_pending_requests(resource, requests, options.restart, options.replace);
-    acknowledgments_.emplace_back(resource, at(accepted, reconcile::resource_title(resource)), parts[1], false).add_valid(options.accepted);
+    reconcile::add_pending_requests(resource, requests, request.options.restart, request.options.replace);
+    acknowledgments_.emplace_back(resource, at(accepted, reconcile::resource_title(resource)), parts[1], false)
+        .add_valid(request.options.accepted);
     for (const std::string& value : acknowledgments_.back().used()) print_note(reconcile::used_acknowledgment_text(value));
     resources_.push_back(std::move(resource));
   }

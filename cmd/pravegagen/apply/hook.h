@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "apply/session.h"
+#include "cli/request.h"
 #include "io/inputs.h"
 #include "operations/operation.h"
 #include "reconcile/acknowledgments.h"
@@ -21,7 +22,7 @@ inline constexpr std::string_view kHookName = "pravegagen-hook";
 class Hook {
  public:
   // Adds the acknowledgments and the pending requests to the options. Throws Stopped.
-  Hook(std::string_view flag, Session& session, const Inputs& inputs, pravegagen::Options& options);
+  Hook(std::string_view flag, Session& session, const Inputs& inputs, Request& request);
 
   // Stores the restarts of the plan in the workloads, where every later plan finds them, and then records them as handled.
   void accept_restarts(const pvg::Value& plan);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -12,9 +13,9 @@
 #include "apply/run_stages.h"
 #include "apply/session.h"
 #include "apply/transport.h"
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "execution/writes.h"
 #include "io/admission.h"
 #include "io/inputs.h"
@@ -89,13 +90,13 @@ void reject_operator_cluster(std::string_view origin) {
                                                                 : "edit the custom resources in the cluster instead"}));
 }
 
-pvg::execution::Policy policy_for(const pravegagen::Options& options, bool is_hook) {
+pvg::execution::Policy policy_for(const Request& request, bool is_hook) {
   const char* variable = std::getenv("MISSING_PODS");
   pvg::execution::Policy policy;
   policy.accepts_missing_pods = (variable != nullptr && std::string_view(variable) == "accepted") ||
-                                std::ranges::count(options.accepted, pvg::kAcceptMissingPods) > 0;
+                                std::ranges::count(request.options.accepted, pvg::kAcceptMissingPods) > 0;
   // Argo CD sees a revert only when it retries the hook. A retry could delete the new volumes of a replaced pod that starts slowly.
-  if (is_hook && options.replace.empty()) policy.stall_seconds = std::int64_t{3} * 60;
+  if (is_hook && request.options.replace.empty()) policy.stall_seconds = std::int64_t{3} * 60;
   return policy;
 }
 
@@ -162,15 +163,14 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   return kSuccess;
 }
 
-int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Session& session, const Inputs& inputs,
-                        pravegagen::Options options) {
-  const pravegagen::Result result = pravegagen::next({}, inputs.list, options);
+int plan_and_run_inputs(const Arguments& arguments, bool teardown, Session& session, const Inputs& inputs, Request request) {
+  const pravegagen::Result result = call("next", request, inputs.list);
   if (!result.ok()) return print_result(result, arguments);
   const std::vector<Value> reads = requested_reads(result);
   const std::string cluster = session.open();
   print_messages(pvg::printable("Using " + cluster + ", " + namespaces_text(reads, session)) + "\n");
   std::optional<Hook> hook;
-  if (arguments.has("hook")) hook.emplace(arguments.value("hook"), session, inputs, options);
+  if (arguments.has("hook")) hook.emplace(arguments.value("hook"), session, inputs, request);
   const auto get = [&](const std::string& namespace_, std::vector<std::string> words, std::string& output, std::string* errors) {
     return session.run_once(namespace_, std::move(words), output, errors);
   };
@@ -178,19 +178,19 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   const auto dry_run = [&](const std::string& namespace_, const std::vector<std::string>& words, std::string_view input) {
     return session.attempt(namespace_, words, input).output;
   };
-  const auto read_live = [&](const pravegagen::Options& given, Inputs& live) {
+  const auto read_live = [&](const Request& given, Inputs& live) {
     if (Failure failure = reader.answer(reads, given, live); failure || teardown) return failure;
     add_admitted_objects(inputs, given, dry_run, live);
     return reader.read_independent_pods(inputs, given, live);
   };
-  options.format = pravegagen::Format::json;
+  request.format = PVG_FORMAT_JSON;
   const Replan replan = teardown ? Replan() : [&] {
-    pravegagen::Options rest = options;
-    rest.restart = rest.replace = {};
-    rest.strict = false;  // An acknowledgment that is no longer needed causes a warning.
+    Request rest = request;
+    rest.options.restart = rest.options.replace = {};
+    rest.options.strict = false;  // An acknowledgment that is no longer needed causes a warning.
     Inputs live;
     if (const Failure failure = read_live(rest, live)) throw Stopped(kCannotReadOrWrite, *failure);
-    const pravegagen::Result planned = pravegagen::plan(live.list, pravegagen::State::live, inputs.list, rest);
+    const pravegagen::Result planned = call("plan", rest, inputs.list, live.list, pvg::OldState::live);
     if (!planned.output().empty()) return parse_json(std::string(planned.output()));
     print_diagnostics(planned, arguments);
     throw Stopped(kCannotReadOrWrite, "all stages have run, but the result cannot be verified");
@@ -198,34 +198,34 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
   // The cluster can change while the user reads the plan, so a confirmed plan runs only if planning again gives the same result.
   for (std::optional<Value> confirmed;;) {
     Inputs live;
-    if (const Failure failure = read_live(options, live)) return io_failure(*failure);
-    pravegagen::Options update = options;
-    if (teardown) update.accepted = {};  // These values belong to the teardown.
-    pravegagen::Result planned = pravegagen::next(live.list, inputs.list, update);
+    if (const Failure failure = read_live(request, live)) return io_failure(*failure);
+    Request update = request;
+    if (teardown) update.options.accepted = {};  // These values belong to the teardown.
+    pravegagen::Result planned = call("next", update, inputs.list, live.list);
     if (!planned.ok()) return print_result(planned, arguments);
     const Value step = parse_json(std::string(planned.output()));
     reject_operator_cluster(step.text_at("origin"));
-    if (teardown) planned = teardown(live.list, inputs.list, options);
+    if (teardown) planned = call("teardown", request, inputs.list, live.list);
     if (!planned.ok()) return print_result(planned, arguments);
     const Value plan = teardown ? parse_json(std::string(planned.output())) : at(step, "plan");
     if (!at(plan, "blockers").empty()) {
       if (hook) throw Stopped(kDifferences, rejection_text(plan));
-      options.format = pravegagen::Format::text;
+      request.format = PVG_FORMAT_TEXT;
       return print_result(
-          teardown ? teardown(live.list, inputs.list, options) : pravegagen::plan(live.list, pravegagen::State::live, inputs.list, options),
+          teardown ? call("teardown", request, inputs.list, live.list) : call("plan", request, inputs.list, live.list, pvg::OldState::live),
           arguments);
     }
-    if (hook && !options.restart.empty()) {
+    if (hook && !request.options.restart.empty()) {
       hook->accept_restarts(plan);
-      options.restart.clear();
+      request.options.restart.clear();
       continue;
     }
     const auto run = [&] {
       const auto after_replacement = [&] {
-        if (hook && !options.replace.empty()) hook->record(Hook::Progress::replaced, plan);
+        if (hook && !request.options.replace.empty()) hook->record(Hook::Progress::replaced, plan);
       };
       if (hook && !at(plan, "accepted").empty()) hook->record(Hook::Progress::started, plan);
-      const int code = run_confirmed(session, plan, live, policy_for(options, hook.has_value()), replan, after_replacement);
+      const int code = run_confirmed(session, plan, live, policy_for(request, hook.has_value()), replan, after_replacement);
       if (hook) hook->record(Hook::Progress::done, plan);
       return code;
     };
@@ -245,13 +245,13 @@ int plan_and_run_inputs(const Arguments& arguments, const Teardown& teardown, Se
 
 }  // namespace
 
-int plan_and_run(const Arguments& arguments, const Teardown& teardown) {
+int plan_and_run(const Arguments& arguments, Goal goal) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);
-  pravegagen::Options options = compile_options(arguments);
+  Request request = request_of(arguments);
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  const auto body = [&] { return plan_and_run_inputs(arguments, teardown, session, inputs, std::move(options)); };
+  const auto body = [&] { return plan_and_run_inputs(arguments, goal == Goal::teardown, session, inputs, std::move(request)); };
   return exit_code_of(body, [](const std::exception& problem) -> std::optional<int> {
     const auto* stop = dynamic_cast<const Stopped*>(&problem);
     if (stop == nullptr) return std::nullopt;

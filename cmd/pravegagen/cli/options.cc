@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "capi/interface.h"
-#include "cli/compile_options.h"
+#include "cli/request.h"
 #include "cli/spelling.h"
 #include "cli/split_options.h"
 
@@ -39,7 +39,7 @@ OptionRow output_option(std::string_view command) {
   for (const pvg::capi::Action& action : pvg::capi::all_actions()) {
     if (action.name != command || !action.option.empty()) continue;
     for (const pvg::capi::Output& output : pvg::capi::outputs_of(action.function)) {
-      const bool has_path = is_directory_format(static_cast<pravegagen::Format>(output.format));
+      const bool has_path = is_directory_format(output.format);
       formats.emplace_back(std::string(output.name) + (has_path ? "=" : ""), output.help);
     }
   }

@@ -6,6 +6,7 @@
 
 #include "cli/colored_lines.h"
 #include "cli/messages.h"
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
 
@@ -29,10 +30,14 @@ int print_colored(const pravegagen::Result& result, const Arguments& arguments) 
   return print(result, arguments, arguments.value("output", "text") == "text" && wants_color(arguments, STDOUT_FILENO));
 }
 
-int print_result(const Arguments& arguments, const pravegagen::Options& options, const Compilation& compile) {
+int print_action(const Arguments& arguments, std::string_view action) {
+  return print_action(arguments, action, request_of(arguments, action));
+}
+
+int print_action(const Arguments& arguments, std::string_view action, const Request& request) {
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  return print_result(compile(inputs.list, options), arguments);
+  return print_result(call(action, request, inputs.list), arguments);
 }
 
 }  // namespace cli

@@ -1,10 +1,10 @@
 // What the commands have in common that read resources, have them compiled and print what came of it.
 #pragma once
 
-#include <functional>
-#include <vector>
+#include <string_view>
 
 #include "cli/command.h"
+#include "cli/request.h"
 #include "pravegagen/pravegagen.hpp"
 
 namespace cli {
@@ -16,9 +16,8 @@ namespace cli {
 // Likewise, with colours for changes and troubles (colored_lines.h) where --color and the terminal want them.
 [[nodiscard]] int print_colored(const pravegagen::Result& result, const Arguments& arguments);
 
-using Compilation = std::function<pravegagen::Result(const std::vector<pravegagen::Input>&, const pravegagen::Options&)>;
-
-// Of the operands.
-[[nodiscard]] int print_result(const Arguments& arguments, const pravegagen::Options& options, const Compilation& compile);
+// Performs an action of the library on the operands, and prints the result.
+[[nodiscard]] int print_action(const Arguments& arguments, std::string_view action);
+[[nodiscard]] int print_action(const Arguments& arguments, std::string_view action, const Request& request);
 
 }  // namespace cli

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/request.h"
 #include "pravegagen/pravegagen.hpp"
 
 namespace cli {
@@ -11,6 +12,6 @@ namespace cli {
 extern const OptionRow kSummaryOption;
 
 // For inputs without an error.
-void print_summary(const std::vector<pravegagen::Input>& inputs, pravegagen::Options options);
+void print_summary(const std::vector<pravegagen::Input>& inputs, Request request);
 
 }  // namespace cli

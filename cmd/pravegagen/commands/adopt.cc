@@ -1,8 +1,8 @@
 // pravegagen adopt
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
 
@@ -13,12 +13,11 @@ namespace {
 int run_adopt(const Arguments& arguments) {
   if (!arguments.has("live"))
     throw UsageError("--live is required: pass the output of 'kubectl get -o json' for the custom resources and the objects they own");
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "adopt");
+  Request request = request_of(arguments, "adopt");
   Inputs live;
   Inputs inputs;
   if (const Failure failure = read_live_inputs(arguments, live, inputs)) return io_failure(*failure);
-  return print_result(pravegagen::adopt(live.list, inputs.list, options), arguments);
+  return print_result(call("adopt", request, inputs.list, live.list), arguments);
 }
 
 }  // namespace

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
 
@@ -60,11 +60,11 @@ void take_parameter(const Json& parameter, Arguments& arguments) {
 }
 
 int print_parameters(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = pravegagen::Format::json;
+  Request request = request_of(arguments);
+  request.format = PVG_FORMAT_JSON;
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  const pravegagen::Result result = pravegagen::fill_defaults(inputs.list, options);
+  const pravegagen::Result result = call("default", request, inputs.list);
   print_diagnostics(result, arguments);
   if (!result.ok()) return exit_code(result);
 

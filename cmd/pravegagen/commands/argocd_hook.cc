@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "apply/hook.h"
-#include "cli/compile_options.h"
 #include "cli/input_checks.h"
 #include "cli/messages.h"
+#include "cli/request.h"
 #include "model/checksum.h"
 #include "model/job_pod.h"
 #include "operations/live_fields.h"
@@ -160,8 +160,8 @@ Value hook_pod(const std::string& name, std::string_view image, const std::vecto
 }  // namespace
 
 std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pravegagen::Result& application) {
-  const pravegagen::Options options = compile_options(arguments);
-  const pravegagen::Result rendered = pravegagen::render(inputs.list, options);
+  const Request request = request_of(arguments);
+  const pravegagen::Result rendered = call("render", request, inputs.list);
   if (!rendered.ok()) {
     print_diagnostics(rendered, arguments);
     reject_hook("the input has errors");
@@ -177,7 +177,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
       if (is_render_config(one.tree)) config = at(one.tree, "spec");
     }
   }
-  if (!options.overlays.empty() || !at(config, "overlays").empty()) reject_hook("it cannot read the files of Jsonnet overlays");
+  if (!request.options.overlays.empty() || !at(config, "overlays").empty()) reject_hook("it cannot read the files of Jsonnet overlays");
 
   const std::string name = pvg::concat({arguments.value("application"), "-pravegagen"});
   std::vector<std::string> words = {"apply", "--yes", "--namespace=" + namespace_,
@@ -185,7 +185,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
   for (const std::string_view flag : {"mode", "unknown-fields"}) {
     if (arguments.has(flag)) words.push_back(pvg::concat({"--", flag, "=", arguments.value(flag)}));
   }
-  for (const std::string& setting : options.settings) words.push_back("--set=" + setting);
+  for (const std::string& setting : request.settings) words.push_back("--set=" + setting);
   words.emplace_back("/input/pravegagen.yaml");
 
   std::vector<std::string> out;

@@ -1,19 +1,8 @@
 // pravegagen convert
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
 
 namespace cli {
-
-namespace {
-
-int run_convert(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "convert");
-  return print_result(arguments, options, &pravegagen::convert);
-}
-
-}  // namespace
 
 Command convert_command() {
   return {"convert",
@@ -27,7 +16,7 @@ Command convert_command() {
           run_options({}, "config|namespace|kube-version|for|overlay|owner-uid|image-lock"),
           "  pravegagen convert old.yaml > cluster.yaml\n"
           "  kubectl get pravegaclusters -A -o yaml | pravegagen convert --mode=operator\n",
-          run_convert};
+          [](const Arguments& arguments) { return print_action(arguments, "convert"); }};
 }
 
 }  // namespace cli

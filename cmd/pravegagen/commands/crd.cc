@@ -1,7 +1,7 @@
 // pravegagen crd
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_fact.h"
+#include "cli/request.h"
 
 namespace cli {
 
@@ -9,8 +9,9 @@ namespace {
 
 int run_crd(const Arguments& arguments) {
   if (arguments.operands.size() > 1) throw UsageError("specify one kind, or none to print all CRDs");
-  const std::string kind = arguments.operands.empty() ? std::string() : arguments.operands.front();
-  return print_fact(pravegagen::crd(kind, arguments.has("slim"), format_of(arguments, "crd")));
+  Request request = request_of(arguments, "crd");
+  request.arguments = arguments.operands;
+  return print_fact(call("crd", request));
 }
 
 }  // namespace

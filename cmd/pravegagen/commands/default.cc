@@ -1,19 +1,8 @@
 // pravegagen default
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
 
 namespace cli {
-
-namespace {
-
-int run_default(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "default");
-  return print_result(arguments, options, &pravegagen::fill_defaults);
-}
-
-}  // namespace
 
 Command default_command() {
   return {"default",
@@ -25,7 +14,7 @@ Command default_command() {
           run_options({}, "overlay|owner-uid|image-lock"),
           "  pravegagen default cluster.yaml\n"
           "  pravegagen default -o json cluster.yaml | jq '.items[].spec'\n",
-          run_default};
+          [](const Arguments& arguments) { return print_action(arguments, "default"); }};
 }
 
 }  // namespace cli

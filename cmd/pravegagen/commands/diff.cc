@@ -1,10 +1,10 @@
 // pravegagen diff
 #include <unistd.h>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "cli/secret_notice.h"
 #include "fleet/fleet_review.h"
 #include "io/connection.h"
@@ -21,11 +21,11 @@ bool is_called_by_kubectl(const Arguments& arguments) {
   return arguments.operands.size() == 2 && is_directory(arguments.operands[0]) && is_directory(arguments.operands[1]);
 }
 
-Failure read_sides(const Arguments& arguments, const pravegagen::Options& options, Inputs& old, Inputs& now, pravegagen::State& state) {
-  if (has_old_state(arguments)) return read_both_inputs(arguments, options, old, now, state);
+Failure read_sides(const Arguments& arguments, const Request& request, Inputs& old, Inputs& now, pvg::OldState& state) {
+  if (has_old_state(arguments)) return read_both_inputs(arguments, request, old, now, state);
   if (!is_called_by_kubectl(arguments))
     throw UsageError("nothing to compare with: pass --old, --live, --from-cluster, or two directories of manifests");
-  state = pravegagen::State::objects;
+  state = pvg::OldState::objects;
   if (Failure failure = read_all_files(arguments.operands[0], old)) return failure;
   return read_all_files(arguments.operands[1], now);
 }
@@ -36,14 +36,13 @@ int run_diff(const Arguments& arguments) {
     throw UsageError("--fleet requires --old with the previous version of the fleet directory");
   if (arguments.has("fleet")) return review_fleet(arguments, {run_diff, STDOUT_FILENO, kDifferences});
   if (const auto old = arguments.lists.find("old"); old != arguments.lists.end() && old->second.empty()) return kDifferences;
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "diff");
+  Request request = request_of(arguments, "diff");
   Inputs old;
   Inputs now;
-  pravegagen::State state = pravegagen::State::resources;
-  if (const Failure failure = read_sides(arguments, options, old, now, state)) return io_failure(*failure);
+  pvg::OldState state = pvg::OldState::resources;
+  if (const Failure failure = read_sides(arguments, request, old, now, state)) return io_failure(*failure);
   if (old.list.empty()) old.list.push_back({"<nothing>", ""});
-  const pravegagen::Result result = pravegagen::diff(old.list, state, now.list, options);
+  const pravegagen::Result result = call("diff", request, now.list, old.list, state);
   const int code = print_colored(result, arguments);
   if (arguments.value("output") == "patch") note_secrets(result.output(), arguments);
   return code;

@@ -1,39 +1,31 @@
 // pravegagen explain
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_fact.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 
 namespace cli {
 
 namespace {
 
-int explain_survival(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "explain_survival");
-  return print_result(arguments, options, &pravegagen::explain_survival);
-}
-
 int explain_why(Arguments arguments) {
   if (arguments.operands.empty()) throw UsageError("--why requires the field path of a rendered value, such as spec.replicas");
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "explain_why");
-  const std::string object(arguments.value("why"));
-  const std::string path = arguments.operands.front();
+  Request request = request_of(arguments, "explain_why");
+  request.arguments = {arguments.operands.front()};
   arguments.operands.erase(arguments.operands.begin());
-  return print_result(arguments, options,
-                      [&](const auto& inputs, const auto& given) { return pravegagen::explain_why(inputs, object, path, given); });
+  return print_action(arguments, "explain_why", request);
 }
 
 int explain_field(const Arguments& arguments) {
   if (arguments.operands.size() > 1) throw UsageError("specify one field path, such as PravegaCluster.spec.pravega.options");
-  const std::string path = arguments.operands.empty() ? std::string() : arguments.operands.front();
-  return print_fact(pravegagen::explain_field(path, format_of(arguments, "explain_field")));
+  Request request = request_of(arguments, "explain_field");
+  request.arguments = arguments.operands;
+  return print_fact(call("explain_field", request));
 }
 
 // With an option that says it the resources are explained, else a field.
 int run_explain(const Arguments& arguments) {
-  if (arguments.has("survives")) return explain_survival(arguments);
+  if (arguments.has("survives")) return print_action(arguments, "explain_survival");
   return arguments.has("why") ? explain_why(arguments) : explain_field(arguments);
 }
 

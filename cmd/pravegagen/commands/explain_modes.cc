@@ -1,12 +1,12 @@
 // pravegagen explain-modes
-#include "cli/compile_options.h"
 #include "cli/print_fact.h"
+#include "cli/request.h"
 
 namespace cli {
 
 namespace {
 
-int run_explain_modes(const Arguments& arguments) { return print_fact(pravegagen::explain_modes(format_of(arguments, "explain_modes"))); }
+int run_explain_modes(const Arguments& arguments) { return print_fact(call("explain_modes", request_of(arguments, "explain_modes"))); }
 
 }  // namespace
 

@@ -1,9 +1,9 @@
 // pravegagen fn
 #include <unistd.h>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
 
@@ -23,10 +23,10 @@ Arguments with_standard_input(Arguments arguments) {
 }
 
 int run_fn(const Arguments& arguments) {
-  const pravegagen::Options options = compile_options(arguments);
+  const Request request = request_of(arguments);
   Inputs inputs;
   if (const Failure failure = read_inputs(with_standard_input(arguments), inputs)) return io_failure(*failure);
-  const pravegagen::Result result = pravegagen::run_function(inputs.list, options);
+  const pravegagen::Result result = call("fn", request, inputs.list);
   print_diagnostics(result, arguments);
   if (const Failure failure = write_all(STDOUT_FILENO, result.output(), "<stdout>")) return io_failure(*failure);
   return exit_code(result);

@@ -1,19 +1,8 @@
 // pravegagen graph
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
 
 namespace cli {
-
-namespace {
-
-int run_graph(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "graph");
-  return print_result(arguments, options, &pravegagen::graph);
-}
-
-}  // namespace
 
 Command graph_command() {
   return {"graph",
@@ -26,7 +15,7 @@ Command graph_command() {
           "  pravegagen graph cluster.yaml > cluster.html\n"
           "  pravegagen graph -o svg cluster.yaml > cluster.svg\n"
           "  pravegagen graph -o dot cluster.yaml | dot -Tpng > cluster.png\n",
-          run_graph};
+          [](const Arguments& arguments) { return print_action(arguments, "graph"); }};
 }
 
 }  // namespace cli

@@ -1,5 +1,4 @@
 // pravegagen images
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
@@ -12,12 +11,6 @@ namespace {
 const OptionRow kImagesStrict = {"strict", "", "", "",
                                  "Treat warnings about the input as errors. Warnings about unmaintained or vulnerable images "
                                  "(PVG1325) remain warnings"};
-
-int run_images(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "images");
-  return print_result(arguments, options, &pravegagen::images);
-}
 
 }  // namespace
 
@@ -40,7 +33,7 @@ Command images_command() {
           "  pravegagen render --image-lock=images.lock cluster.yaml\n\n"
           "  # Generate a software bill of materials\n"
           "  pravegagen images -o cyclonedx --image-lock=images.lock cluster.yaml\n",
-          run_images};
+          [](const Arguments& arguments) { return print_action(arguments, "images"); }};
 }
 
 }  // namespace cli

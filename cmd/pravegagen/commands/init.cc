@@ -1,7 +1,6 @@
 // pravegagen init
 #include <unistd.h>
 
-#include <nlohmann/json.hpp>
 #include <string>
 
 #include "cli/messages.h"
@@ -48,12 +47,7 @@ Arguments with_answers(Arguments arguments) {
 
 int run_init(const Arguments& given) {
   const Arguments arguments = with_answers(given);
-  nlohmann::json options = nlohmann::json::object();
-  for (const char* name : {"size", "storage", "zones", "only", "name", "namespace"}) {
-    if (arguments.has(name)) options[name] = arguments.value(name);
-  }
-  const nlohmann::json request = {{"action", "init"}, {"options", options}};
-  const pravegagen::Result file = pravegagen::call(request.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+  const pravegagen::Result file = call("starter", request_of(arguments));
   if (const int code = print_fact(file); code != kSuccess) return code;
   print_summary({{"<init>", file.output()}}, {});
   return kSuccess;

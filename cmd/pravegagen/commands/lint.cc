@@ -1,19 +1,8 @@
 // pravegagen lint
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
 
 namespace cli {
-
-namespace {
-
-int run_lint(const Arguments& arguments) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "lint");
-  return print_result(arguments, options, &pravegagen::lint);
-}
-
-}  // namespace
 
 Command lint_command() {
   return {"lint",
@@ -34,7 +23,7 @@ Command lint_command() {
           run_options({}),
           "  pravegagen lint cluster.yaml\n"
           "  pravegagen lint --mode=operator -o json cluster.yaml | jq '.findings[].check'\n",
-          run_lint};
+          [](const Arguments& arguments) { return print_action(arguments, "lint"); }};
 }
 
 }  // namespace cli

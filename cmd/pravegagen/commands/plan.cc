@@ -1,10 +1,10 @@
 // pravegagen plan
 #include <unistd.h>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "cli/secret_notice.h"
 #include "fleet/fleet_review.h"
 #include "io/connection.h"
@@ -19,25 +19,19 @@ namespace {
 
 int scale(const Arguments& arguments) {
   if (has_old_state(arguments)) throw UsageError("--scale cannot be used with --old, --live or --from-cluster");
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "advise_scale");
-  const std::string target(arguments.value("scale"));
-  return print_result(arguments, options, [&](const auto& inputs, const pravegagen::Options& given) {
-    return pravegagen::advise_scale(inputs, target, given);
-  });
+  return print_action(arguments, "advise_scale");
 }
 
 int run_plan(const Arguments& arguments) {
   if (!arguments.has("from-cluster")) reject_connection_flags(arguments, "requires --from-cluster");
   if (arguments.has("fleet")) return review_fleet(arguments, {run_plan, STDOUT_FILENO, kDifferences});
   if (arguments.has("scale")) return scale(arguments);
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "plan");
+  Request request = request_of(arguments, "plan");
   Inputs old;
   Inputs now;
-  pravegagen::State state = pravegagen::State::resources;
-  if (const Failure failure = read_both_inputs(arguments, options, old, now, state)) return io_failure(*failure);
-  const pravegagen::Result result = pravegagen::plan(old.list, state, now.list, options);
+  pvg::OldState state = pvg::OldState::resources;
+  if (const Failure failure = read_both_inputs(arguments, request, old, now, state)) return io_failure(*failure);
+  const pravegagen::Result result = call("plan", request, now.list, old.list, state);
   const int code = print_result(result, arguments);
   note_secrets(result.output(), arguments);
   if (const std::string flags = pvg::join(Connection(arguments).flags(), " "); code == kSuccess && !flags.empty()) {

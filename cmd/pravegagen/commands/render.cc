@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "cli/summary.h"
 #include "commands/argocd.h"
 #include "commands/argocd_hook.h"
@@ -34,9 +34,9 @@ void tell_unused_namespace(const Arguments& arguments, const pravegagen::Result&
 }
 
 // Argo CD deletes what an Application had and has no more, so what else is in its folder goes on as it is.
-pravegagen::Result whole_application(std::vector<pravegagen::Input> files, const pravegagen::Options& options) {
+pravegagen::Result whole_application(std::vector<pravegagen::Input> files, const Request& request) {
   files.insert(files.begin(), pravegagen::Input{"<stdin>", ""});
-  return pravegagen::run_function(files, options);
+  return call("fn", request, files);
 }
 
 bool leaves_out(const pravegagen::Result& result) {
@@ -47,9 +47,9 @@ bool leaves_out(const pravegagen::Result& result) {
 
 int run_render(const Arguments& given) {
   const Arguments arguments = given.has("argocd") ? with_argocd_environment(given) : given;
-  pravegagen::Options options = compile_options(arguments);
+  Request request = request_of(arguments);
   if (arguments.has("fleet") && arguments.has("summary")) throw UsageError("--summary cannot be used with --fleet");
-  if (arguments.has("fleet")) return render_fleet(arguments, std::move(options));
+  if (arguments.has("fleet")) return render_fleet(arguments, std::move(request));
   for (const std::string_view option : {"out", "shard", "jobs"}) {
     if (arguments.has(option)) throw UsageError("--" + std::string(option) + " requires --fleet");
   }
@@ -57,15 +57,15 @@ int run_render(const Arguments& given) {
   const std::size_t equals = output.find('=');
   const bool to_directory = equals != std::string_view::npos;
   const bool bundled = to_directory && !output.starts_with("dir=");
-  options.format = format_of(arguments, bundled ? "bundle" : "render");
+  request = request_of(arguments, bundled ? "bundle" : "render");
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
 
-  const bool is_application = arguments.has("argocd") && options.format == pravegagen::Format::yaml;
+  const bool is_application = arguments.has("argocd") && request.format == PVG_FORMAT_YAML;
   if (arguments.has("hook-image") && !is_application) throw UsageError("the plugin parameter 'hookImage' cannot be used with --output");
-  const pravegagen::Result result = bundled          ? pravegagen::bundle(inputs.list, options)
-                                    : is_application ? whole_application(inputs.list, options)
-                                                     : pravegagen::render(inputs.list, options);
+  const pravegagen::Result result = bundled          ? call("bundle", request, inputs.list)
+                                    : is_application ? whole_application(inputs.list, request)
+                                                     : call("render", request, inputs.list);
   print_diagnostics(result, arguments);
   if (!result.ok()) return exit_code(result);
   if (arguments.has("argocd") && !to_directory && leaves_out(result)) {
@@ -73,7 +73,7 @@ int run_render(const Arguments& given) {
         "pravegagen: this output format omits the other manifests in the input, so Argo CD would prune them; remove --output\n");
   }
   tell_unused_namespace(given, result);
-  if (arguments.has("summary")) print_summary(inputs.list, options);
+  if (arguments.has("summary")) print_summary(inputs.list, request);
   const std::string hooked = arguments.has("hook-image") ? with_hook(arguments, inputs, result) : "";
   const Failure failure = to_directory
                               ? write_folder(std::string(output.substr(equals + 1)), bundled ? bundled_files(result) : folder_files(result))

@@ -1,7 +1,7 @@
 // pravegagen schema
-#include "cli/compile_options.h"
 #include "cli/options.h"
 #include "cli/print_fact.h"
+#include "cli/request.h"
 
 namespace cli {
 
@@ -9,8 +9,9 @@ namespace {
 
 int run_schema(const Arguments& arguments) {
   if (arguments.operands.size() > 1) throw UsageError("specify one kind, or none to print a schema for all kinds");
-  const std::string kind = arguments.operands.empty() ? std::string() : arguments.operands.front();
-  return print_fact(pravegagen::schema(kind, format_of(arguments, "schema")));
+  Request request = request_of(arguments, "schema");
+  request.arguments = arguments.operands;
+  return print_fact(call("schema", request));
 }
 
 }  // namespace

@@ -11,10 +11,10 @@
 #include <set>
 #include <string>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "io/connection.h"
 #include "io/data_health.h"
 #include "io/files.h"
@@ -66,7 +66,7 @@ class Streams {
   [[nodiscard]] bool are_over() const { return open_.empty(); }
 
   // Hands on what there is to read; waits for it when told so. `any` tells whether there was something.
-  [[nodiscard]] Failure read_some(pravegagen::Watch& watch, bool waits, bool& any) {
+  [[nodiscard]] Failure read_some(pvg::Watched& watch, bool waits, bool& any) {
     any = false;
     if (poll(open_.data(), open_.size(), waits ? -1 : 0) < 0 && errno != EINTR) return failure_text("wait for", names_.front());
     for (std::size_t i = open_.size(); i-- > 0;) {
@@ -75,7 +75,7 @@ class Streams {
       const ssize_t got = read(open_[i].fd, buffer_.data(), buffer_.size());
       if (got < 0 && errno == EINTR) continue;
       if (got < 0) return failure_text("read", names_[i]);
-      watch.read(names_[i], {buffer_.data(), static_cast<std::size_t>(got)});
+      pvg::read_live(watch, names_[i], {buffer_.data(), static_cast<std::size_t>(got)});
       if (got == 0) remove(i);
     }
     return std::nullopt;
@@ -96,13 +96,13 @@ class Streams {
 constexpr std::uint32_t kNothingOfOurs = 1101;  // the diagnostic
 
 // The state is looked at whenever there is nothing to read for a moment: in the middle of a list it says nothing.
-Failure read_until_ready(Streams& streams, pravegagen::Watch& watch) {
+Failure read_until_ready(Streams& streams, pvg::Watched& watch) {
   bool waits = true;
   while (!streams.are_over()) {
     bool any = false;
     if (Failure failure = streams.read_some(watch, waits, any)) return failure;
     if (!any) {
-      const pravegagen::Result now = watch.status();
+      const pravegagen::Result now = watch_status(watch, PVG_FORMAT_JSON);
       const bool is_empty_yet = !now.diagnostics().empty() && now.diagnostics()[0].number == kNothingOfOurs;
       if (now.ok() ? now.finding_count() == 0 : !is_empty_yet) return std::nullopt;
     }
@@ -111,10 +111,10 @@ Failure read_until_ready(Streams& streams, pravegagen::Watch& watch) {
   return std::nullopt;
 }
 
-int print_jobs(const Arguments& arguments, pravegagen::Options options) {
+int print_jobs(const Arguments& arguments, Request request) {
   if (arguments.has("watch") || !arguments.list("live").empty()) throw UsageError("--check-job cannot be used with --live or --watch");
-  if (options.format == pravegagen::Format::text) options.format = pravegagen::Format::yaml;
-  return print_result(arguments, options, pravegagen::stream_check);
+  if (request.format == PVG_FORMAT_TEXT) request.format = PVG_FORMAT_YAML;
+  return print_action(arguments, "stream_check", request);
 }
 
 // What is told of each cluster is made of these.
@@ -124,12 +124,12 @@ constexpr std::string_view kKinds = "sts,deploy,pods,pvc,svc,pdb,job";
 bool is_name(const std::string& operand) { return operand.find_first_of("./") == std::string::npos && operand != "-" && !operand.empty(); }
 
 // Where the clusters are: in the namespaces of their resources, else in that of --namespace or of kubectl's context, which is "".
-std::set<std::string> namespaces_of(const Inputs& inputs, const pravegagen::Options& options) {
+std::set<std::string> namespaces_of(const Inputs& inputs, const Request& request) {
   std::set<std::string> out;
-  if (inputs.list.empty()) return {options.default_namespace};
-  pravegagen::Options rendering = options;
-  rendering.format = pravegagen::Format::yaml;
-  const pravegagen::Result rendered = pravegagen::render(inputs.list, rendering);
+  if (inputs.list.empty()) return {request.options.default_namespace};
+  Request rendering = request;
+  rendering.format = PVG_FORMAT_YAML;
+  const pravegagen::Result rendered = call("render", rendering, inputs.list);
   for (const pravegagen::Object& object : rendered.objects()) {
     if (object.kind == "StatefulSet") out.emplace(object.namespace_);
   }
@@ -150,7 +150,7 @@ Failure look(const Connection& connection, const std::set<std::string>& namespac
 }
 
 // Asks kubectl, again and again when told to wait. Then the exit code tells what only takes time from what takes somebody.
-int ask(const Arguments& given, const pravegagen::Options& options) {
+int ask(const Arguments& given, const Request& request) {
   using Clock = std::chrono::steady_clock;
   constexpr std::chrono::seconds kPause{2};
   const Clock::time_point end = Clock::now() + (given.has("wait") ? duration_option(given, "wait") : std::chrono::seconds(0));
@@ -164,22 +164,13 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
   if (!arguments.operands.empty()) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   }
-  const std::set<std::string> namespaces = namespaces_of(inputs, options);
+  const std::set<std::string> namespaces = namespaces_of(inputs, request);
   if (!namespaces.empty()) connection.pin_if_configured();
-  pravegagen::Options as_json = options;
-  as_json.format = pravegagen::Format::json;
   while (true) {
-    pravegagen::Watch watch(inputs.list, options);
-    if (!watch.opened().ok()) return print_result(watch.opened(), arguments);
-    pravegagen::Watch json(inputs.list, as_json);
-    for (const std::string& name : names) {
-      watch.select(name);
-      json.select(name);
-    }
-    const ReadStream read = [&](const std::string& stream, std::string_view bytes) {
-      watch.read(stream, bytes);
-      json.read(stream, bytes);
-    };
+    pvg::Watched watched;
+    if (const pravegagen::Result opened = open_watch(request, inputs.list, watched); !opened.ok()) return print_result(opened, arguments);
+    watched.names = names;
+    const ReadStream read = [&](const std::string& stream, std::string_view bytes) { pvg::read_live(watched, stream, bytes); };
     // The last attempt starts when the time is up, so it gets a few seconds of its own. A broken connection must not use all of the time.
     const auto limit = std::clamp<Clock::duration>(end - Clock::now(), std::chrono::seconds(10), std::chrono::seconds(90));
     if (const Failure failure = look(connection, namespaces, given.has("wait") ? Clock::now() + limit : Clock::time_point::max(), read)) {
@@ -187,11 +178,11 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
       sleep_for(kPause);
       continue;
     }
-    const pravegagen::Result first = json.status();
+    const pravegagen::Result first = watch_status(watched, PVG_FORMAT_JSON);
     const auto left = end - Clock::now();
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
       if (first.ok()) read_data_health(connection, first.output(), read);
-      const pravegagen::Result now = watch.status();
+      const pravegagen::Result now = watch_status(watched, request.format);
       if (now.finding_count() == 0 || left <= Clock::duration::zero()) {
         const int code = print_colored(now, arguments);
         if (const std::string flags = pvg::join(Connection(given).flags(), " "); now.blocked_count() > 0 && !flags.empty())
@@ -205,16 +196,15 @@ int ask(const Arguments& given, const pravegagen::Options& options) {
 
 int run_status(const Arguments& given) {
   Arguments arguments = given;
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "live_status");
+  Request request = request_of(arguments, "live_status");
   const std::vector<std::string> live = arguments.list("live");
   const bool asks = live.empty() && !arguments.has("check-job");
   if (asks && arguments.has("watch")) throw UsageError("--watch requires --live; to poll the cluster with kubectl, use --wait");
-  if (asks) return ask(arguments, options);
+  if (asks) return ask(arguments, request);
   reject_connection_flags(arguments, "cannot be used with --live or --check-job");
   if (arguments.has("wait")) throw UsageError("--wait cannot be used with --live or --check-job");
   for (std::string& file : arguments.list("filename")) arguments.operands.push_back(std::move(file));
-  if (arguments.has("check-job")) return print_jobs(arguments, options);
+  if (arguments.has("check-job")) return print_jobs(arguments, request);
   const auto& operands = arguments.operands;
   if (std::count(live.begin(), live.end(), "-") + std::count(operands.begin(), operands.end(), "-") > 1) {
     throw UsageError("only one input can be read from standard input");
@@ -226,8 +216,8 @@ int run_status(const Arguments& given) {
   if (!operands.empty()) {
     if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   }
-  pravegagen::Watch watch(inputs.list, options);
-  if (!watch.opened().ok()) return print_result(watch.opened(), arguments);
+  pvg::Watched watch;
+  if (const pravegagen::Result opened = open_watch(request, inputs.list, watch); !opened.ok()) return print_result(opened, arguments);
   Streams streams;
   for (const std::string& path : live) {
     if (const Failure failure = streams.add(path)) return io_failure(*failure);
@@ -239,7 +229,7 @@ int run_status(const Arguments& given) {
     bool any = false;
     if (const Failure failure = streams.read_some(watch, true, any)) return io_failure(*failure);
   }
-  return print_colored(watch.status(), arguments);
+  return print_colored(watch_status(watch, request.format), arguments);
 }
 
 }  // namespace

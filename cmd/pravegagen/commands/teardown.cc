@@ -1,32 +1,30 @@
 // pravegagen teardown
 #include "apply/run_plan.h"
-#include "cli/compile_options.h"
+#include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/print_result.h"
+#include "cli/request.h"
 #include "cli/secret_notice.h"
+#include "io/inputs.h"
 
 namespace cli {
 
 namespace {
 
 int run_teardown(const Arguments& arguments) {
-  const bool delete_data = arguments.has("delete-data");
   if (arguments.has("apply")) {
     if (arguments.has("output")) throw UsageError("--apply cannot be used with --output");
-    return plan_and_run(arguments, [delete_data](const auto& live, const auto& inputs, const pravegagen::Options& given) {
-      return pravegagen::live_teardown(live, inputs, delete_data, given);
-    });
+    return plan_and_run(arguments, Goal::teardown);
   }
   for (const OptionRow& row : execution_options()) {
     if (arguments.has(row.name)) throw UsageError("--" + std::string(row.name) + " requires --apply");
   }
-  pravegagen::Options options = compile_options(arguments);
-  options.format = format_of(arguments, "teardown");
-  return print_result(arguments, options, [&](const auto& inputs, const pravegagen::Options& given) {
-    pravegagen::Result result = pravegagen::teardown(inputs, delete_data, given);
-    note_secrets(result.output(), arguments);
-    return result;
-  });
+  Request request = request_of(arguments, "teardown");
+  Inputs inputs;
+  if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
+  const pravegagen::Result result = call("teardown", request, inputs.list);
+  note_secrets(result.output(), arguments);
+  return print_result(result, arguments);
 }
 
 }  // namespace

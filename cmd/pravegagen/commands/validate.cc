@@ -1,10 +1,10 @@
 // pravegagen validate
 #include <unistd.h>
 
-#include "cli/compile_options.h"
 #include "cli/input_checks.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "cli/summary.h"
 #include "fleet/fleet_review.h"
 #include "io/files.h"
@@ -16,7 +16,7 @@ namespace cli {
 namespace {
 
 int validate_inputs(const Arguments& arguments) {
-  const pravegagen::Options options = compile_options(arguments);
+  const Request request = request_of(arguments);
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
 
@@ -25,10 +25,8 @@ int validate_inputs(const Arguments& arguments) {
     if (const Failure failure = read_old_inputs(arguments, old)) return io_failure(*failure);
   }
 
-  const bool is_new = !arguments.has("old") || (old.list.empty() && arguments.lists.count("old") > 0);  // a program of a fleet
-  const pravegagen::Result result =
-      is_new ? pravegagen::validate(inputs.list, options) : pravegagen::validate_change(old.list, inputs.list, options);
-  if (result.ok() && arguments.has("summary")) print_summary(inputs.list, options);
+  const pravegagen::Result result = call("validate", request, inputs.list, old.list);
+  if (result.ok() && arguments.has("summary")) print_summary(inputs.list, request);
   const std::string_view form = arguments.value("output");
   if (form != "json" && form != "sarif") {
     print_diagnostics(result, arguments);

@@ -4,9 +4,9 @@
 
 #include <map>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/sha256.h"
@@ -81,11 +81,11 @@ std::string differences(const Digests& recorded, const Digests& now) {
 int run_verify(const Arguments& arguments) {
   const std::string path(arguments.value("record"));
   if (path.empty()) throw UsageError("--record is required");
-  pravegagen::Options options = compile_options(arguments);
-  options.format = pravegagen::Format::objects;
+  Request request = request_of(arguments);
+  request.format = PVG_FORMAT_OBJECTS;
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  const pravegagen::Result result = pravegagen::render(inputs.list, options);
+  const pravegagen::Result result = call("render", request, inputs.list);
   print_diagnostics(result, arguments);
   if (!result.ok()) return exit_code(result);
   const Digests now = digests_of(result);

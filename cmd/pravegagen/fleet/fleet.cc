@@ -13,6 +13,7 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/progress.h"
+#include "cli/request.h"
 #include "fleet/fleet_claims.h"
 #include "fleet/fleet_programs.h"
 #include "fleet/fleet_record.h"
@@ -76,10 +77,10 @@ Share share_of(const Arguments& arguments) {
 
 class FleetRun {
  public:
-  FleetRun(const Arguments& arguments, pravegagen::Options options, Fleet fleet)
+  FleetRun(const Arguments& arguments, Request request, Fleet fleet)
       : folder_(arguments.value("fleet")),
         out_(arguments.value("out")),
-        options_(std::move(options)),
+        request_(std::move(request)),
         programs_(std::move(fleet.programs)),
         empty_folders_(std::move(fleet.empty)),
         problems_(fleet.problems.size()),
@@ -88,8 +89,8 @@ class FleetRun {
         color_(wants_color(arguments, STDERR_FILENO)),
         states_(programs_.size(), State::not_mine),
         claims_(programs_.size()) {
-    options_.format = pravegagen::Format::yaml;
-    options_.claims = true;
+    request_.format = PVG_FORMAT_YAML;
+    request_.options.claims = true;
     if (arguments.has("jobs")) threads_ = number(arguments.value("jobs"), 1, "--jobs must be an integer between 1 and 1000000");
   }
 
@@ -104,7 +105,7 @@ class FleetRun {
 
   void compile() {
     const std::size_t mine = programs_.size() / share_.count + (programs_.size() % share_.count > share_.index ? 1 : 0);
-    OverlayServer overlay_server(options_.overlay);
+    OverlayServer overlay_server(request_.options.overlay);
     Progress progress(mine);
     for_each_number(mine, threads_, [&](std::size_t i) {
       const std::size_t program = i * share_.count + share_.index;
@@ -239,17 +240,17 @@ class FleetRun {
 
   // All that the manifests depend on, but for what overlays hold. Names count without the fleet's folder, which may
   // stand elsewhere tomorrow.
-  [[nodiscard]] std::string input_digest(const pravegagen::Options& options, const Inputs& inputs) const {
+  [[nodiscard]] std::string input_digest(const Request& request, const Inputs& inputs) const {
     Sha256 hash;
     hash.add_text(pravegagen::version());
     hash.add_text(kSourceDigest);  // Builds between two releases share one version string.
-    hash.add_text(std::to_string(static_cast<int>(options.mode)) + " " + std::to_string(static_cast<int>(options.unknown_fields)) +
-                  (options.strict ? " strict" : ""));
-    hash.add_text(options.default_namespace);
-    hash.add_text(std::to_string(options.settings.size()));
-    for (const std::string& setting : options.settings) hash.add_text(setting);
-    hash.add_text(std::to_string(options.overlays.size()));
-    for (const std::string& overlay : options.overlays) hash.add_text(overlay);
+    hash.add_text(std::to_string(request.options.mode ? 1 + static_cast<int>(*request.options.mode) : 0) + " " +
+                  std::to_string(static_cast<int>(request.options.unknown_fields)) + (request.options.strict ? " strict" : ""));
+    hash.add_text(request.options.default_namespace);
+    hash.add_text(std::to_string(request.settings.size()));
+    for (const std::string& setting : request.settings) hash.add_text(setting);
+    hash.add_text(std::to_string(request.options.overlays.size()));
+    for (const std::string& overlay : request.options.overlays) hash.add_text(overlay);
     for (const pravegagen::Input& input : inputs.list) {
       hash.add_text(below_folder(input.name));
       hash.add_text(input.text);
@@ -291,12 +292,12 @@ class FleetRun {
       if (const Failure failure = add_file(folder_ + "/" + file, inputs)) return fail(index, failure, messages);
     }
     if (!config_name_.empty()) inputs.list.push_back({config_name_, config_});
-    pravegagen::Options options = options_;
-    options.settings.insert(options.settings.end(), program.settings.begin(), program.settings.end());
+    Request request = request_;
+    request.settings.insert(request.settings.end(), program.settings.begin(), program.settings.end());
 
     const ProgramFolder folder = folder_of(index);
     Record record;
-    record.input = input_digest(options, inputs);
+    record.input = input_digest(request, inputs);
     for (const auto& [stage, state] : {std::pair(Stage::present, State::unchanged), std::pair(Stage::coming, State::coming)}) {
       const std::optional<Record> found = folder.read(stage);
       if (!found || found->input != record.input) continue;
@@ -304,11 +305,11 @@ class FleetRun {
       if (state == State::coming) ++prepared_;
       return state;
     }
-    options.overlay = [&](std::string_view objects, const auto& overlays, std::string& answer) {
+    request.options.overlay = [&](const std::string& objects, const auto& overlays, std::string& answer) {
       record.input = kOverlaid;
       return overlay_server.apply(objects, overlays, answer);
     };
-    const pravegagen::Result result = pravegagen::render(inputs.list, options);
+    const pravegagen::Result result = call("render", request, inputs.list);
     const std::string problems = diagnostics_text(result, color_);
     // One line of a matrix's programs is in many environments.
     if (!problems.empty() && !program.settings.empty()) messages += "== " + program.name + "\n";
@@ -327,7 +328,7 @@ class FleetRun {
 
   std::string folder_;
   std::string out_;
-  pravegagen::Options options_;
+  Request request_;
   std::vector<FleetProgram> programs_;
   std::vector<std::string> empty_folders_;
   std::size_t problems_;  // of what became no program
@@ -351,7 +352,7 @@ std::string folder_value(const Arguments& arguments, std::string_view option) {
 
 }  // namespace
 
-int render_fleet(const Arguments& given, pravegagen::Options options) {
+int render_fleet(const Arguments& given, Request request) {
   Arguments arguments = given;
   for (const std::string_view option : {"fleet", "out"}) {
     arguments.options[std::string(option)] = folder_value(given, option);
@@ -363,7 +364,7 @@ int render_fleet(const Arguments& given, pravegagen::Options options) {
   if (is_same_file(folder, out)) throw UsageError("--fleet and --out must be different directories");
   Fleet fleet;
   if (const int code = open_fleet(folder, out, fleet); code != kSuccess) return code;
-  FleetRun run(arguments, std::move(options), std::move(fleet));
+  FleetRun run(arguments, std::move(request), std::move(fleet));
   if (const Failure failure = run.read_config(arguments)) return io_failure(*failure);
   run.compile();
   if (!run.is_shard()) {

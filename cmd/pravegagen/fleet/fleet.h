@@ -9,6 +9,7 @@
 #pragma once
 
 #include "cli/command.h"
+#include "cli/request.h"
 #include "pravegagen/pravegagen.hpp"
 
 namespace cli {
@@ -19,6 +20,6 @@ extern const OptionRow kShardOption;
 extern const OptionRow kJobsOption;
 
 // Throws UsageError.
-[[nodiscard]] int render_fleet(const Arguments& arguments, pravegagen::Options options);
+[[nodiscard]] int render_fleet(const Arguments& arguments, Request request);
 
 }  // namespace cli

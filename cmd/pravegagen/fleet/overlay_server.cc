@@ -68,15 +68,15 @@ int receive_descriptor(int socket) {
 }
 
 // The reply is the answer followed by one byte, 1 for success and 2 for failure, so that a truncated reply is recognized.
-[[noreturn]] void handle(int connection, const pravegagen::OverlayFunction& function) {
+[[noreturn]] void handle(int connection, const pvg::OverlayFunction& function) {
   std::signal(SIGCHLD, SIG_DFL);
   try {
     std::string request;
     if (read_all(connection, kName, kMaxMessageBytes, request)) _exit(1);
     std::string_view rest = request;
-    const std::string_view objects = take_field(rest);
-    std::vector<pravegagen::Overlay> overlays;
-    while (!rest.empty()) overlays.push_back({take_field(rest), take_field(rest)});
+    const std::string objects(take_field(rest));
+    std::vector<pvg::Overlay> overlays;
+    while (!rest.empty()) overlays.push_back({std::string(take_field(rest)), std::string(take_field(rest))});
     std::string answer;
     const bool ok = function(objects, overlays, answer);
     _exit(write_all(connection, answer + (ok ? '\1' : '\2'), kName) ? 1 : 0);
@@ -86,7 +86,7 @@ int receive_descriptor(int socket) {
 }
 
 // Runs until the parent closes the control socket or exits.
-[[noreturn]] void serve(int control, const pravegagen::OverlayFunction& function) {
+[[noreturn]] void serve(int control, const pvg::OverlayFunction& function) {
   std::signal(SIGCHLD, SIG_IGN);  // The system reaps the handlers.
   for (int connection = receive_descriptor(control); connection >= 0; connection = receive_descriptor(control)) {
     if (fork() == 0) {
@@ -101,7 +101,7 @@ int receive_descriptor(int socket) {
 
 }  // namespace
 
-OverlayServer::OverlayServer(const pravegagen::OverlayFunction& function) {
+OverlayServer::OverlayServer(const pvg::OverlayFunction& function) {
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0) {
     start_failure_ = failure_text("start", kName);
@@ -139,10 +139,10 @@ Failure OverlayServer::connect(int& connection) {
   return std::nullopt;
 }
 
-bool OverlayServer::apply(std::string_view objects, const std::vector<pravegagen::Overlay>& overlays, std::string& answer) {
+bool OverlayServer::apply(std::string_view objects, const std::vector<pvg::Overlay>& overlays, std::string& answer) {
   std::string request;
   append_field(request, objects);
-  for (const pravegagen::Overlay& overlay : overlays) {
+  for (const pvg::Overlay& overlay : overlays) {
     append_field(request, overlay.name);
     append_field(request, overlay.config);
   }
@@ -166,3 +166,4 @@ bool OverlayServer::apply(std::string_view objects, const std::vector<pravegagen
 }
 
 }  // namespace cli
+#include "cli/request.h"

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/request.h"
 #include "io/files.h"
 #include "io/platform.h"
 #include "pravegagen/pravegagen.hpp"
@@ -20,13 +21,13 @@ namespace cli {
 class OverlayServer {
  public:
   // Starts the server, which runs `function` for each request. The calling process must have only one thread.
-  explicit OverlayServer(const pravegagen::OverlayFunction& function);
+  explicit OverlayServer(const pvg::OverlayFunction& function);
   ~OverlayServer();
   OverlayServer(const OverlayServer&) = delete;
   OverlayServer& operator=(const OverlayServer&) = delete;
 
-  // Has the contract of pravegagen::OverlayFunction. Several threads may call it at the same time.
-  [[nodiscard]] bool apply(std::string_view objects, const std::vector<pravegagen::Overlay>& overlays, std::string& answer);
+  // Has the contract of pvg::OverlayFunction. Several threads may call it at the same time.
+  [[nodiscard]] bool apply(std::string_view objects, const std::vector<pvg::Overlay>& overlays, std::string& answer);
 
  private:
   // Sets `connection` to a socket whose other end belongs to a new handler process.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/request.h"
 #include "commands/diff.h"
 #include "compare/admission.h"
 #include "compare/ownership.h"
@@ -49,9 +50,9 @@ std::string list_text(Value::List objects) {
 
 }  // namespace
 
-void add_admitted_objects(const Inputs& resources, pravegagen::Options options, const KubectlDryRun& run, Inputs& live) {
-  options.format = pravegagen::Format::list;
-  const pravegagen::Result result = pravegagen::render(resources.list, options);
+void add_admitted_objects(const Inputs& resources, Request request, const KubectlDryRun& run, Inputs& live) {
+  request.format = PVG_FORMAT_LIST;
+  const pravegagen::Result result = call("render", request, resources.list);
   const std::vector<ComparedObject> manifests = objects_in(result.output());
   const pvg::ObjectIndex rendered(manifests);
   // Each answer contains the objects of one namespace.

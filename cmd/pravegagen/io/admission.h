@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/request.h"
 #include "io/inputs.h"
 
 namespace cli {
@@ -15,6 +16,6 @@ using KubectlDryRun = std::function<std::string(const std::string& namespace_, s
 
 // Adds the result of a dry run to each live object that differs from its manifest. A dry run that fails, as it does for a user who can only
 // read, adds nothing.
-void add_admitted_objects(const Inputs& resources, pravegagen::Options options, const KubectlDryRun& run, Inputs& live);
+void add_admitted_objects(const Inputs& resources, Request request, const KubectlDryRun& run, Inputs& live);
 
 }  // namespace cli

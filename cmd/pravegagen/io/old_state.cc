@@ -11,6 +11,7 @@
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "health/live_query.h"
 #include "io/admission.h"
 #include "io/connection.h"
@@ -32,24 +33,24 @@ pvg::Value parsed_step(const pravegagen::Result& step) {
   return documents.empty() ? pvg::Value() : std::move(documents.front().root);
 }
 
-Failure ask_kubectl(Connection connection, const Inputs& resources, const pravegagen::Options& options, Inputs& live) {
+Failure ask_kubectl(Connection connection, const Inputs& resources, const Request& request, Inputs& live) {
   LiveReader reader([&](const std::string& namespace_, std::vector<std::string> words, std::string& output, std::string* errors) {
     KubectlCall call{std::move(words), [&](std::string_view bytes) { output += bytes; }};
     if (errors != nullptr) call.take_errors = [&](std::string_view bytes) { *errors += bytes; };
     return connection.run(namespace_, std::move(call));
   });
   // Invalid input has no reads, so kubectl is not run.
-  const std::vector<pvg::Value> reads = requested_reads(pravegagen::next({}, resources.list, options));
+  const std::vector<pvg::Value> reads = requested_reads(call("next", request, resources.list));
   if (!reads.empty()) connection.pin_if_configured();
-  Failure failure = reader.answer(reads, options, live);
+  Failure failure = reader.answer(reads, request, live);
   const auto dry_run = [&](const std::string& namespace_, std::vector<std::string> words, std::string_view input) {
     std::string output;
     static_cast<void>(connection.run(
         namespace_, {std::move(words), [&](std::string_view bytes) { output += bytes; }, [](std::string_view /*ignored*/) {}, input}));
     return output;
   };
-  if (!failure && !reads.empty()) add_admitted_objects(resources, options, dry_run, live);
-  if (!failure && !reads.empty()) failure = reader.read_independent_pods(resources, options, live);
+  if (!failure && !reads.empty()) add_admitted_objects(resources, request, dry_run, live);
+  if (!failure && !reads.empty()) failure = reader.read_independent_pods(resources, request, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
 }
@@ -150,11 +151,12 @@ Failure LiveReader::get_optional(std::span<const pvg::Value> reads, std::string&
   }
 }
 
-Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, Inputs& live) {
+Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const Request& request, Inputs& live) {
   for (auto begin = reads.begin(); begin != reads.end();) {
     const auto end = std::find_if(begin, reads.end(), [&](const pvg::Value& read) { return call_key(read) != call_key(*begin); });
     const bool is_pods = begin->text_at("kind") == "Pod";
-    const bool is_optional = is_pods ? options.replace.empty() : begin->find("labelSelector") != nullptr || is_cluster_scoped_read(*begin);
+    const bool is_optional =
+        is_pods ? request.options.replace.empty() : begin->find("labelSelector") != nullptr || is_cluster_scoped_read(*begin);
     std::string& text = live.texts.emplace_back();
     Failure failure = is_optional ? get_optional({begin, end}, text)
                                   : get_(std::string(begin->text_at("namespace")), get_arguments({begin, end}), text, nullptr);
@@ -168,16 +170,16 @@ Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const pravegage
   return std::nullopt;
 }
 
-Failure LiveReader::read_independent_pods(const Inputs& resources, pravegagen::Options options, Inputs& live) {
-  options.format = pravegagen::Format::json;
-  const pvg::Value step = parsed_step(pravegagen::next(live.list, resources.list, options));
+Failure LiveReader::read_independent_pods(const Inputs& resources, Request request, Inputs& live) {
+  request.format = PVG_FORMAT_JSON;
+  const pvg::Value step = parsed_step(call("next", request, resources.list, live.list));
   std::vector<pvg::Value> reads;
   for (const pvg::Value& read : items(at(step, "reads"))) {
     if (read.text_at("labelSelector") == pvg::kIndependentPodSelector) reads.push_back(read);
   }
   if (reads.empty()) return std::nullopt;
-  if (Failure failure = answer(reads, options, live)) return failure;
-  if (at(parsed_step(pravegagen::next(live.list, resources.list, options)), "plan") != at(step, "plan")) return std::nullopt;
+  if (Failure failure = answer(reads, request, live)) return failure;
+  if (at(parsed_step(call("next", request, resources.list, live.list)), "plan") != at(step, "plan")) return std::nullopt;
   // The pods do not affect the plan, and there can be more of them than the other actions can parse.
   for (std::size_t i = 1; i <= reads.size(); ++i) {
     pravegagen::Input& pods = live.list[live.list.size() - i];
@@ -195,13 +197,12 @@ bool has_old_state(const Arguments& arguments) {
   return is_named || arguments.has("from-cluster");
 }
 
-Failure read_both_inputs(const Arguments& arguments, const pravegagen::Options& options, Inputs& old, Inputs& now,
-                         pravegagen::State& state) {
+Failure read_both_inputs(const Arguments& arguments, const Request& request, Inputs& old, Inputs& now, pvg::OldState& state) {
   const bool has_old = has_old_state(arguments);
   if (Failure failure = read_inputs(arguments, now); failure || !has_old) return failure;
   if (arguments.has("old")) return read_old_inputs(arguments, old);
-  state = pravegagen::State::live;
-  return arguments.has("live") ? read_option(arguments, "live", old) : ask_kubectl(Connection(arguments), now, options, old);
+  state = pvg::OldState::live;
+  return arguments.has("live") ? read_option(arguments, "live", old) : ask_kubectl(Connection(arguments), now, request, old);
 }
 
 }  // namespace cli

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/request.h"
 #include "io/inputs.h"
 #include "value/value.h"
 
@@ -31,9 +32,9 @@ class LiveReader {
   explicit LiveReader(KubectlGet get) : get_(std::move(get)) {}
 
   // Adds an answer for each read.
-  [[nodiscard]] Failure answer(const std::vector<pvg::Value>& reads, const pravegagen::Options& options, Inputs& live);
+  [[nodiscard]] Failure answer(const std::vector<pvg::Value>& reads, const Request& request, Inputs& live);
   // Call this after answer(). If the plan would delete an object that a pod of another application references, it adds those pods.
-  [[nodiscard]] Failure read_independent_pods(const Inputs& resources, pravegagen::Options options, Inputs& live);
+  [[nodiscard]] Failure read_independent_pods(const Inputs& resources, Request request, Inputs& live);
 
  private:
   [[nodiscard]] Failure get_optional(std::span<const pvg::Value> reads, std::string& output);
@@ -46,7 +47,6 @@ class LiveReader {
 [[nodiscard]] bool has_old_state(const Arguments& arguments);
 
 // The operands, and what one of these options stands for.
-[[nodiscard]] Failure read_both_inputs(const Arguments& arguments, const pravegagen::Options& options, Inputs& old, Inputs& now,
-                                       pravegagen::State& state);
+[[nodiscard]] Failure read_both_inputs(const Arguments& arguments, const Request& request, Inputs& old, Inputs& now, pvg::OldState& state);
 
 }  // namespace cli

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "cli/compile_options.h"
 #include "cli/messages.h"
+#include "cli/request.h"
 #include "evaluate.h"
 #include "io/files.h"
 #include "io/imports.h"
@@ -20,7 +20,7 @@ using pravegagen::jsonnet::Import;
 namespace jsonnet = pravegagen::jsonnet;
 
 // The overlay's text. What the user names may be anywhere; what a RenderConfig names is below its folder, as an import would be.
-bool read_overlay(const pravegagen::Overlay& overlay, ImportFolders& folders, Import& program) {
+bool read_overlay(const pvg::Overlay& overlay, ImportFolders& folders, Import& program) {
   const std::string name(overlay.name);
   const std::string config(overlay.config);
   if (config.empty()) {
@@ -34,12 +34,12 @@ bool read_overlay(const pravegagen::Overlay& overlay, ImportFolders& folders, Im
 
 // Implements std.native('pravegagen.render'). Sets `text` to the rendered objects as a map, or to the errors. Each warning is printed once.
 bool render_resources(std::string_view resources, const Arguments& arguments, std::string& text) {
-  pravegagen::Options options = compile_options(arguments);
-  options.format = pravegagen::Format::map;
+  Request request = request_of(arguments);
+  request.format = PVG_FORMAT_MAP;
   // An overlay may call this, and must not be what is applied to what it gets.
-  options.overlay = nullptr;
-  options.overlays.clear();
-  const pravegagen::Result result = pravegagen::render({{"<resources>", resources}}, options);
+  request.options.overlay = nullptr;
+  request.options.overlays.clear();
+  const pravegagen::Result result = call("render", request, {{"<resources>", resources}});
   text = "the custom resources are invalid\n";
   static std::set<std::string, std::less<>> told;
   for (const pravegagen::Diagnostic& diagnostic : result.diagnostics()) {
@@ -63,11 +63,11 @@ Evaluation evaluate_program(const Import& program, const Arguments& arguments) {
   return {outcome.ok, std::move(outcome.text)};
 }
 
-Evaluation apply(std::string_view objects, const std::vector<pravegagen::Overlay>& overlays, const Arguments& arguments) {
+Evaluation apply(std::string_view objects, const std::vector<pvg::Overlay>& overlays, const Arguments& arguments) {
   ImportFolders folders(arguments.list("jpath"));
   std::vector<Import> programs;
   std::vector<std::string> names;
-  for (const pravegagen::Overlay& overlay : overlays) {
+  for (const pvg::Overlay& overlay : overlays) {
     names.emplace_back(overlay.name);
     if (!read_overlay(overlay, folders, programs.emplace_back())) return {false, names.back() + ": " + programs.back().text};
   }
@@ -83,8 +83,8 @@ Evaluation apply(std::string_view objects, const std::vector<pravegagen::Overlay
 
 }  // namespace
 
-pravegagen::OverlayFunction overlay_function(const Arguments& arguments) {
-  return [&arguments](std::string_view objects, const std::vector<pravegagen::Overlay>& overlays, std::string& answer) {
+pvg::OverlayFunction overlay_function(const Arguments& arguments) {
+  return [&arguments](std::string_view objects, const std::vector<pvg::Overlay>& overlays, std::string& answer) {
     Evaluation outcome = run_limited([&] { return apply(objects, overlays, arguments); });
     answer = std::move(outcome.text);
     return outcome.ok;

@@ -19,14 +19,14 @@ namespace {
 
 int print_jsonnet_value(const std::string& /*path*/, const Arguments& /*arguments*/) { reject_evaluation(); }
 
-pravegagen::OverlayFunction overlay_function(const Arguments& /*arguments*/) {
+pvg::OverlayFunction overlay_function(const Arguments& /*arguments*/) {
   return [](std::string_view /*objects*/, const auto& /*overlays*/, std::string& /*answer*/) -> bool { reject_evaluation(); };
 }
 
-OverlayServer::OverlayServer(const pravegagen::OverlayFunction& /*function*/) {}
+OverlayServer::OverlayServer(const pvg::OverlayFunction& /*function*/) {}
 OverlayServer::~OverlayServer() = default;
 
-bool OverlayServer::apply(std::string_view /*objects*/, const std::vector<pravegagen::Overlay>& /*overlays*/, std::string& /*answer*/) {
+bool OverlayServer::apply(std::string_view /*objects*/, const std::vector<pvg::Overlay>& /*overlays*/, std::string& /*answer*/) {
   reject_evaluation();
 }
 

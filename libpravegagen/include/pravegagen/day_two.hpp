@@ -33,7 +33,9 @@ namespace pravegagen {
   const std::vector<pvg_input> live_list = detail::list_of(live);
   const std::vector<pvg_input> list = detail::list_of(inputs);
   return detail::with_options(options, [&](const pvg_options *given, pvg_result **handle) {
-    return pvg_next(live_list.data(), live_list.size(), list.data(), list.size(), given, handle);
+    pvg_options timed = *given;
+    timed.now = options.now != 0 ? options.now : std::time(nullptr);
+    return pvg_next(live_list.data(), live_list.size(), list.data(), list.size(), &timed, handle);
   });
 }
 

@@ -112,7 +112,8 @@ typedef struct pvg_overlay {
 } pvg_overlay;
 
 /**
- * A callback that applies overlays in order. The caller must provide it, because the library does not read files or evaluate Jsonnet.
+ * A callback that changes the rendered objects before they are checked. It runs even if no overlay file is listed. It must apply the listed
+ * files in order, because the library does not read files or evaluate Jsonnet.
  * @param context  The overlay_context of the options.
  * @param objects  The rendered objects in PVG_FORMAT_MAP.
  * @param answer   Set it to the modified objects and return PVG_OK, or set it to an error message and return another status. The
@@ -138,7 +139,7 @@ typedef struct pvg_options {
   size_t setting_count;         /**< The number of settings. */
   int32_t old_mode;             /**< The pvg_mode of the old inputs. 0 means `mode`, else their own mode, else that of the new inputs. */
   int32_t claims;               /**< If not 0, pvg_render() also collects the claims for pvg_result_claim(). */
-  pvg_overlay_function overlay; /**< Applies overlays. If NULL, an input that lists overlays is an error. */
+  pvg_overlay_function overlay; /**< Changes the rendered objects. If NULL, an input that lists overlays is an error. */
   void *overlay_context;        /**< Passed to the overlay callback. */
   const char *const *overlays;  /**< Overlays to apply after those in the RenderConfig. NULL if overlay_count is 0. */
   size_t overlay_count;         /**< The number of overlays. */
@@ -152,10 +153,12 @@ typedef struct pvg_options {
   size_t restart_count;       /**< The number of components to restart. */
   const char *const *replace; /**< Names of the pods for pvg_plan() to replace. NULL if replace_count is 0. */
   size_t replace_count;       /**< The number of pods to replace. */
+  /** The current time for pvg_next(), as time() returns it. With 0, a wait never times out, and nothing is repaired during a wait. */
+  int64_t now;
 } pvg_options;
 
 /** Initializes a pvg_options: `pvg_options options = PVG_OPTIONS_INIT;` */
-#define PVG_OPTIONS_INIT {sizeof(pvg_options), 0, 0, 0, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, 0, NULL, 0, NULL, 0, NULL, 0, NULL, 0}
+#define PVG_OPTIONS_INIT {sizeof(pvg_options), 0, 0, 0, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, 0, NULL, 0, NULL, 0, NULL, 0, NULL, 0, 0}
 
 /** One rendered object. */
 typedef struct pvg_object {
@@ -167,10 +170,11 @@ typedef struct pvg_object {
   pvg_text component;        /**< The component that the object belongs to, such as "bookie". */
   pvg_text role;             /**< The object's role in that component, such as "headlessService". */
   pvg_text text;             /**< The YAML with PVG_FORMAT_OBJECTS, or the object's part of the output in pvg_take_object. */
+  pvg_text map_pointer;      /**< The object's place in PVG_FORMAT_MAP as a JSON Pointer, such as "/bookie/statefulSet". */
 } pvg_object;
 
 /** Initializes a pvg_object for the library to fill in. */
-#define PVG_OBJECT_INIT {sizeof(pvg_object), {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}}
+#define PVG_OBJECT_INIT {sizeof(pvg_object), {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}, {NULL, 0}}
 
 /** An error or a warning about the input. */
 typedef struct pvg_diagnostic {
@@ -298,7 +302,7 @@ PVG_API pvg_status pvg_plan(const pvg_input *old_inputs, size_t old_input_count,
  * @param live        The answers to the requested reads, each named with the ID of its read, and the previous step's "progress".
  * @param live_count  The number of those texts, which is 0 in the first call.
  *
- * The other parameters are the same as for pvg_render(). The format is ignored.
+ * The other parameters are the same as for pvg_render(). The format is ignored. Set `now` in the options before each call.
  * @include next.c
  */
 PVG_API pvg_status pvg_next(const pvg_input *live, size_t live_count, const pvg_input *inputs, size_t input_count,
@@ -535,6 +539,7 @@ PVG_API pvg_status pvg_images(const pvg_input *inputs, size_t input_count, const
 
 /**
  * Draws the topology: pods, volumes, Services, ports and the connections between components. The HTML page also shows fault tolerance.
+ * JSON and YAML also contain the rendered `objects`, and the `edges` from each object to those that it uses or selects.
  *
  * The parameters are the same as for pvg_render(). The format must be PVG_FORMAT_DOT, PVG_FORMAT_MERMAID, PVG_FORMAT_SVG,
  * PVG_FORMAT_HTML, PVG_FORMAT_JSON or PVG_FORMAT_YAML.

@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 #include <exception>
 #include <functional>
 #include <iterator>
@@ -109,8 +110,8 @@ struct Overlay {
   std::string_view config;  // The input whose RenderConfig lists the overlay. Empty if the options list it.
 };
 
-// Applies overlays. It returns true and sets `answer` to the modified objects, or returns false and sets `answer` to an error message. An
-// exception that it throws propagates to the caller.
+// Changes the rendered objects, and applies the listed overlays, if there are any. It returns true and sets `answer` to the modified
+// objects, or returns false and sets `answer` to an error message. An exception that it throws propagates to the caller.
 using OverlayFunction = std::function<bool(std::string_view objects, const std::vector<Overlay> &overlays, std::string &answer)>;
 
 struct Options {
@@ -122,12 +123,13 @@ struct Options {
   std::vector<std::string> settings;      // Field overrides, each "KIND[/NAME].path=value".
   Mode old_mode = Mode::standard;         // The mode of the old inputs in a comparison. Defaults to `mode`.
   bool claims = false;                    // If true, render() also collects claims().
-  OverlayFunction overlay;                // If empty, an input that lists overlays is an error.
+  OverlayFunction overlay;                // Changes the objects. If empty, an input that lists overlays is an error.
   std::vector<std::string> overlays;      // Overlays to apply after those in the RenderConfig.
   std::vector<std::string> accepted;      // Data-loss findings to acknowledge, each "CODE=KIND/NAME" as plan() reports it.
   std::vector<std::string> old_settings;  // Field overrides for the old inputs in a comparison.
   std::vector<std::string> restart;       // Components for plan() to restart, such as "segment-store".
   std::vector<std::string> replace;       // Names of the pods for plan() to replace.
+  std::time_t now = 0;                    // The current time for next(). With 0, next() reads the system clock.
 };
 
 struct Object {
@@ -137,7 +139,8 @@ struct Object {
   std::string_view name;
   std::string_view component;
   std::string_view role;
-  std::string_view text;  // The object's YAML, with Format::objects.
+  std::string_view text;         // The object's YAML, with Format::objects.
+  std::string_view map_pointer;  // The object's place in Format::map as a JSON Pointer, such as "/bookie/statefulSet".
 };
 
 // Something that a cluster needs exclusively. Two clusters conflict if they have claims with the same `what`, which is a stable key.
@@ -169,7 +172,8 @@ inline std::string_view view(const pvg_text &text) noexcept {
 }
 
 inline Object object_of(const pvg_object &o) noexcept {
-  return {view(o.api_version), view(o.kind), view(o.object_namespace), view(o.name), view(o.component), view(o.role), view(o.text)};
+  return {view(o.api_version), view(o.kind), view(o.object_namespace), view(o.name), view(o.component),
+          view(o.role),        view(o.text), view(o.map_pointer)};
 }
 
 inline Object object_at(pvg_result *result, std::size_t index) noexcept {

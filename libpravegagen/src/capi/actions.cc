@@ -54,10 +54,7 @@ void live_status(const Request& request, pvg_result& made) {
     if (!source->text.empty()) read_live(watched, source->name, source->text);
     read_live(watched, source->name, {});
   }
-  StatusCounts counts;
-  made.compiled = status(watched, output_format(request.format), counts);
-  made.findings = counts.unready;
-  made.blocked = counts.blocked;
+  report_status(watched, request.format, made);
 }
 
 Value call_schema();
@@ -331,17 +328,26 @@ std::optional<Mode> mode_of(const std::optional<std::string>& word) {
 
 }  // namespace
 
-Request request_of(CallTexts& texts) {
-  const Call& call = texts.call;
-  const Action& action = action_of(call);
-  Request request;
-  request.given = value_or_empty(call.options);
+void report_status(const Watched& watched, std::int32_t format, pvg_result& made) {
+  StatusCounts counts;
+  made.compiled = status(watched, output_format(format), counts);
+  made.findings = counts.unready;
+  made.blocked = counts.blocked;
+}
+
+Request request_of(const Call& call) {
+  Request request = request_of(value_or_empty(call.options));
   request.arguments = value_or_empty(call.arguments);
+  request.format = output_of(action_of(call), request.given.output)->format;
+  if (call.live) request.old_state = call.objects.value_or(false) ? OldState::objects : OldState::live;
+  return request;
+}
+
+Request request_of(CallOptions given) {
+  Request request;
+  request.given = std::move(given);
   request.settings = settings_of(request.given.kube_version, request.given.tool, value_or_empty(request.given.owner_uid),
                                  value_or_empty(request.given.set));
-  request.format = output_of(action, request.given.output)->format;
-  if (call.live) request.old_state = call.objects.value_or(false) ? OldState::objects : OldState::live;
-
   static constexpr std::array<std::string_view, 5> kUnknown = {"", "error", "warn", "prune", "keep"};
   const auto unknown = std::find(kUnknown.begin(), kUnknown.end(), value_or_empty(request.given.unknown_fields)) - kUnknown.begin();
   request.options.unknown_fields = static_cast<UnknownFields>(unknown);

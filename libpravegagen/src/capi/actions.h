@@ -9,6 +9,7 @@
 #include "capi/capi_result.h"
 #include "capi/interface.h"
 #include "capi/request.h"
+#include "commands/status.h"
 #include "schema/context.h"
 
 namespace pvg::capi {
@@ -24,6 +25,8 @@ void check_call(const Call& call, DecodeContext& context);
 
 // Of a call that was checked.
 [[nodiscard]] const Action& action_of(const Call& call);
-[[nodiscard]] Request request_of(CallTexts& texts);
+[[nodiscard]] Request request_of(const Call& call);
+
+void report_status(const Watched& watched, std::int32_t format, pvg_result& made);
 
 }  // namespace pvg::capi

@@ -13,12 +13,10 @@
 #include "capi/actions.h"
 #include "capi/capi_result.h"
 #include "capi/request.h"
-#include "catalog/masked_diagnostics.h"
 #include "commands/commands.h"
 #include "commands/status.h"
 #include "pravegagen/pravegagen.h"
 #include "pravegagen/version.h"
-#include "program/settings.h"
 #include "value/diagnostic_json.h"
 #include "value/diagnostic_sarif.h"
 #include "value/reader.h"
@@ -30,6 +28,7 @@ using pvg::capi::has_format;
 using pvg::capi::known_options;
 using pvg::capi::object_of;
 using pvg::capi::output_format;
+using pvg::capi::perform;
 using pvg::capi::read_request;
 using pvg::capi::Request;
 using pvg::capi::text_of;
@@ -47,42 +46,7 @@ struct InputList {
   std::size_t count = 0;
 };
 
-// What all compilations have in common; run(request, result) fills result.compiled. The old sources of a comparison come behind the others,
-// with settings of their own.
-template <typename Run>
-pvg_status perform(Request &request, std::vector<pvg::Source> sources, std::vector<pvg::Source> old, pvg_result **result, Run run) {
-  pvg::Diagnostics problems;
-  sources = pvg::with_settings(std::move(sources), request.settings, problems);
-  request.source_count = sources.size();
-  for (pvg::Source &source : pvg::with_settings(std::move(old), request.old_settings, problems)) {
-    if (source.has_settings()) source.settings_source += static_cast<std::uint32_t>(request.source_count);
-    sources.push_back(std::move(source));
-  }
-  auto made = std::make_unique<pvg_result>(std::move(sources));
-  if (problems.has_errors()) {
-    made->compiled.diagnostics = std::move(problems);
-  } else if (const pvg_status status = run(request, *made); status != PVG_OK) {
-    return status;
-  }
-  if (!request.settings.empty() || !request.old_settings.empty()) {
-    made->compiled.diagnostics = pvg::as_written(made->sources, made->compiled.diagnostics);
-    made->sources = pvg::as_written(std::move(made->sources));
-  }
-  made->compiled.diagnostics = pvg::masked_diagnostics(made->sources, made->compiled.diagnostics);
-  const bool failed = made->compiled.diagnostics.has_errors();
-  if (failed) {
-    made->compiled.objects.clear();
-    if (!made->answers_errors) made->compiled.output.clear();
-    made->compiled.claims.clear();
-    made->object_texts.clear();
-  }
-  made->diagnostic_texts.resize(made->compiled.diagnostics.all().size());
-  made->status = failed ? PVG_INVALID_INPUT : PVG_OK;
-  *result = made.release();
-  return (*result)->status;
-}
-
-// Likewise, of what a C caller gave.
+// Checks and copies the arguments of a C caller, and performs the request.
 template <typename Run>
 pvg_status compile(const InputList &inputs, const InputList &old, const pvg_options *options, pvg_result **result, Run run) noexcept {
   if (result == nullptr) return PVG_BAD_ARGUMENT;
@@ -128,7 +92,7 @@ pvg_status refuse(std::vector<pvg::Source> call, pvg::Diagnostics problems, pvg_
 
 pvg_status answer(pvg::capi::CallTexts &texts, pvg_result **result) {
   const pvg::capi::Action &action = action_of(texts.call);
-  Request request = pvg::capi::request_of(texts);
+  Request request = pvg::capi::request_of(texts.call);
   // The caller's overlays work between two calls: each time that there is no answer of theirs yet, the objects are the output.
   std::size_t used = 0;
   std::string objects;
@@ -331,10 +295,7 @@ pvg_status pvg_watch_status(const pvg_watch *watch, const pvg_options *options, 
   form.format = known.format;
   return compile({}, {}, &form, result, [&](const Request &request, pvg_result &made) {
     if (!has_format(action_of("live_status"), request.format)) return PVG_BAD_ARGUMENT;
-    pvg::StatusCounts counts;
-    made.compiled = pvg::status(watch->state, output_format(request.format), counts);
-    made.findings = counts.unready;
-    made.blocked = counts.blocked;
+    pvg::capi::report_status(watch->state, request.format, made);
     return PVG_OK;
   });
 }

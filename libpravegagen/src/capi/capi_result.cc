@@ -22,6 +22,7 @@ pvg_object object_of(const RenderedObject &from, pvg_text text) {
   filled.component = text_of(from.component);
   filled.role = text_of(from.role);
   filled.text = text;
+  filled.map_pointer = text_of(from.map_pointer);
   return filled;
 }
 
@@ -30,7 +31,7 @@ pvg_object object_of(const RenderedObject &from, pvg_text text) {
 namespace {
 
 // Where the first version of each struct ends.
-constexpr std::size_t kFirstObject = sizeof(pvg_object);
+constexpr std::size_t kFirstObject = offsetof(pvg_object, map_pointer);
 constexpr std::size_t kFirstDiagnostic = sizeof(pvg_diagnostic);
 constexpr std::size_t kFirstClaim = sizeof(pvg_claim);
 
@@ -88,6 +89,10 @@ std::string answer_line(pvg_result &result) {
     write_text(json, "name", object.name);
     write_text(json, "component", object.component);
     write_text(json, "role", object.role);
+    json.key("mapPath");
+    json.begin_list();
+    for (const std::string &key : object.map_path) json.string(key);
+    json.end_list();
     if (i < result.object_texts.size()) write_number(json, "size", result.object_texts[i].size());
   });
   write_maps(json, "claims", result.compiled.claims, [&](const pvg::Claim &claim, std::size_t) {

@@ -1,12 +1,16 @@
 #include "capi/request.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstring>
 #include <optional>
 #include <utility>
 
 #include "capi/capi_result.h"
 #include "capi/interface.h"
+#include "catalog/masked_diagnostics.h"
+#include "program/settings.h"
+#include "text/trim.h"
 
 namespace pvg::capi {
 
@@ -28,11 +32,14 @@ pvg::OverlayFunction overlay_function(pvg_overlay_function function, void *conte
   return [function, context](const std::string &objects, const std::vector<pvg::Overlay> &overlays, std::string &answer) {
     std::vector<pvg_overlay> list;
     list.reserve(overlays.size());
-    for (const pvg::Overlay &overlay : overlays) list.push_back({text_of(overlay.name), text_of(overlay.config)});
+    for (const pvg::Overlay &overlay : overlays) {
+      if (!overlay.name.empty()) list.push_back({text_of(overlay.name), text_of(overlay.config)});
+    }
     pvg_text given = {"", 0};
     const pvg_status status = function(context, text_of(objects), list.data(), list.size(), &given);
     answer.assign(given.data == nullptr ? "" : given.data, given.data == nullptr ? 0 : given.size);
     if (status != PVG_OK && answer.empty()) answer = pvg_status_text(status);
+    if (status == PVG_OK && answer.empty() && list.empty()) answer = objects;  // The function only applies files.
     return status == PVG_OK;
   };
 }
@@ -46,8 +53,20 @@ bool copy_texts(const char *const *texts, std::size_t count, std::vector<std::st
 }
 
 pvg_status read_overlays(const pvg_options &known, pvg::CompileOptions &options) {
-  if (known.overlay != nullptr) options.overlay = overlay_function(known.overlay, known.overlay_context);
-  return copy_texts(known.overlays, known.overlay_count, options.overlays) ? PVG_OK : PVG_BAD_ARGUMENT;
+  if (!copy_texts(known.overlays, known.overlay_count, options.overlays)) return PVG_BAD_ARGUMENT;
+  if (known.overlay == nullptr) return PVG_OK;
+  options.overlay = overlay_function(known.overlay, known.overlay_context);
+  if (options.overlays.empty()) options.overlays.emplace_back();
+  return PVG_OK;
+}
+
+// Returns the time in the form of the option `now`.
+std::string time_text(std::int64_t seconds) {
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(seconds / 86400))};
+  const auto two_digits = [](std::int64_t number) { return std::to_string(100 + number).substr(1); };
+  return concat({std::to_string(static_cast<int>(date.year())), "-", two_digits(static_cast<unsigned>(date.month())), "-",
+                 two_digits(static_cast<unsigned>(date.day())), "T", two_digits(seconds / 3600 % 24), ":", two_digits(seconds / 60 % 60),
+                 ":", two_digits(seconds % 60), "Z"});
 }
 
 }  // namespace
@@ -86,6 +105,9 @@ pvg_status read_request(const pvg_options *given, Request &request) {
   if (!has_lists) return PVG_BAD_ARGUMENT;
   const auto reaches_format = [&](const Output &output) { return output.format >= known.format; };
   if (known.format < PVG_FORMAT_YAML || std::ranges::none_of(all_outputs(), reaches_format)) return PVG_BAD_ARGUMENT;
+  constexpr std::int64_t kYear10000 = 253'402'300'800;  // A caller that passes milliseconds exceeds it.
+  if (known.now < 0 || known.now >= kYear10000) return PVG_BAD_ARGUMENT;
+  if (known.now != 0) request.given.now = time_text(known.now);
   request.format = known.format;
   request.options.strict = known.strict != 0;
   request.options.claims = known.claims != 0;
@@ -93,6 +115,38 @@ pvg_status read_request(const pvg_options *given, Request &request) {
   const bool has_settings = copy_texts(known.settings, known.setting_count, request.settings) &&
                             copy_texts(known.old_settings, known.old_setting_count, request.old_settings);
   return has_settings ? PVG_OK : PVG_BAD_ARGUMENT;
+}
+
+pvg_status perform(Request &request, std::vector<Source> sources, std::vector<Source> old, pvg_result **result, const Perform &run) {
+  Diagnostics problems;
+  sources = with_settings(std::move(sources), request.settings, problems);
+  request.source_count = sources.size();
+  for (Source &source : with_settings(std::move(old), request.old_settings, problems)) {
+    if (source.has_settings()) source.settings_source += static_cast<std::uint32_t>(request.source_count);
+    sources.push_back(std::move(source));
+  }
+  auto made = std::make_unique<pvg_result>(std::move(sources));
+  if (problems.has_errors()) {
+    made->compiled.diagnostics = std::move(problems);
+  } else if (const pvg_status status = run(request, *made); status != PVG_OK) {
+    return status;
+  }
+  if (!request.settings.empty() || !request.old_settings.empty()) {
+    made->compiled.diagnostics = as_written(made->sources, made->compiled.diagnostics);
+    made->sources = as_written(std::move(made->sources));
+  }
+  made->compiled.diagnostics = masked_diagnostics(made->sources, made->compiled.diagnostics);
+  const bool failed = made->compiled.diagnostics.has_errors();
+  if (failed) {
+    made->compiled.objects.clear();
+    if (!made->answers_errors) made->compiled.output.clear();
+    made->compiled.claims.clear();
+    made->object_texts.clear();
+  }
+  made->diagnostic_texts.resize(made->compiled.diagnostics.all().size());
+  made->status = failed ? PVG_INVALID_INPUT : PVG_OK;
+  *result = made.release();
+  return (*result)->status;
 }
 
 pvg::OutputFormat output_format(std::int32_t format) {

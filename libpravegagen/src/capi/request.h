@@ -1,8 +1,9 @@
-// What a caller of the C API gives, checked and copied.
+// The request through which the C functions, pvg_call() and the CLI all reach the compiler.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,15 @@ struct Request {
   CallOptions given;
   std::vector<std::string> arguments;
 };
+
+// Fills the result, whose sources are those of the request.
+using Perform = std::function<pvg_status(Request &request, pvg_result &made)>;
+
+// Applies the settings to the sources, runs the action, and masks the secrets in its diagnostics. `old` is the other side of a comparison.
+pvg_status perform(Request &request, std::vector<Source> sources, std::vector<Source> old, pvg_result **result, const Perform &run);
+
+// Returns the request for the options of options.def, which must be valid. Its format is YAML.
+[[nodiscard]] Request request_of(CallOptions given);
 
 // The caller's options as this version knows them: members that the caller does not have are 0, and those that this
 // version does not have must be.

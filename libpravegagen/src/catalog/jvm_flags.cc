@@ -8,6 +8,7 @@
 #include <optional>
 #include <string_view>
 
+#include "catalog/jvm_memory.h"
 #include "schema/value_text.h"
 #include "text/ascii.h"
 #include "text/real_number.h"
@@ -49,26 +50,6 @@ std::optional<JvmOption> find_jvm_option(std::string_view name) {
   return JvmOption{cells[0], cells[1], cells[2], cells[3], cells[4], cells[5], cells[6]};
 }
 
-// "0x10", "512m"; nullopt where java reads no number.
-std::optional<double> size_of(std::string_view text, bool may_be_negative) {
-  const bool negative = may_be_negative && text.starts_with('-');
-  if (negative) text.remove_prefix(1);
-  const int base = text.starts_with("0x") || text.starts_with("0X") ? 16 : 10;
-  if (base == 16) text.remove_prefix(2);
-  if (text.empty() || text.front() == '-') return std::nullopt;
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  const std::string_view unit = text.substr(static_cast<std::size_t>(end - text.data()));
-  if (error != std::errc() || unit.size() > 1) return std::nullopt;
-  double factor = 1;
-  if (!unit.empty()) {
-    const std::size_t power = std::string_view("kmgt").find(lower(unit.front()));
-    if (power == std::string_view::npos) return std::nullopt;
-    for (std::size_t i = 0; i <= power; ++i) factor *= 1024;
-  }
-  return (negative ? -1 : 1) * static_cast<double>(number) * factor;
-}
-
 // Digits, and digits behind a dot.
 std::optional<double> real_of(std::string_view text) {
   const bool plain = !text.empty() && is_digit(text.front()) && is_digit(text.back()) &&
@@ -89,7 +70,9 @@ double limit(std::string_view text, double otherwise) {
 std::optional<std::string> value_problem(const JvmOption& row, std::string_view value) {
   if (row.type == "text" || row.type.empty()) return std::nullopt;
   const bool real = row.type == "double";
-  const std::optional<double> number = real ? real_of(value) : size_of(value, row.type == "int");
+  const bool is_negative = row.type == "int" && value.starts_with('-');
+  std::optional<double> number = real ? real_of(value) : memory::jvm_number(value.substr(is_negative ? 1 : 0));
+  if (number && is_negative) number = -*number;
   if (!number) {
     return quoted(value) + (real ? " is not a valid number for " : " is not a valid size for ") + std::string(row.name) +
            (real ? "" : " (expected an integer with an optional suffix k, m, g or t)");
@@ -227,7 +210,7 @@ class Checker {
       return;
     }
     for (const PlainLeast& least : kPlainLeast) {
-      if (least.name == row->name && size_of(value, false) < least.bytes)
+      if (least.name == row->name && memory::jvm_number(value) < least.bytes)
         add(std::string(option) + " is too small; the minimum is " + std::string(least.text));
     }
   }
@@ -241,11 +224,11 @@ class Checker {
       const std::string_view option = options_[i];
       for (const std::string_view name : {std::string_view("-Xms"), std::string_view("-XX:InitialHeapSize=")}) {
         if (!option.starts_with(name)) continue;
-        least = size_of(option.substr(name.size()), false);
+        least = memory::jvm_number(option.substr(name.size()));
         place = i;
       }
       for (const std::string_view name : {std::string_view("-Xmx"), std::string_view("-XX:MaxHeapSize=")}) {
-        if (option.starts_with(name)) most = size_of(option.substr(name.size()), false);
+        if (option.starts_with(name)) most = memory::jvm_number(option.substr(name.size()));
       }
     }
     if (least && most && *least > *most)

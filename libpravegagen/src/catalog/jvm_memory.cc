@@ -1,8 +1,11 @@
 #include "catalog/jvm_memory.h"
 
+#include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <string>
 
+#include "text/ascii.h"
 #include "text/real_number.h"
 #include "value/quantity.h"
 
@@ -13,6 +16,7 @@ namespace {
 constexpr std::string_view kHeapFlag = "-Xmx";
 constexpr std::string_view kLongHeap = "-XX:MaxHeapSize=";
 constexpr std::string_view kInitial = "-Xms";
+constexpr std::string_view kLongInitial = "-XX:InitialHeapSize=";
 constexpr std::string_view kDirectFlag = "-XX:MaxDirectMemorySize=";
 constexpr std::string_view kPercentage = "-XX:MaxRAMPercentage=";
 
@@ -33,30 +37,23 @@ std::optional<std::int64_t> amount(const Value* value) {
   return quantity->value();
 }
 
+// No machine has a pebibyte. With this bound, percentages of a size fit into 64 bits.
+std::optional<std::int64_t> parse_jvm_size(std::string_view text) {
+  const std::optional<double> bytes = jvm_number(text);
+  return bytes ? std::optional(static_cast<std::int64_t>(std::min(*bytes, 0x1p50))) : std::nullopt;
+}
+
 }  // namespace
 
-std::optional<std::int64_t> parse_jvm_size(std::string_view text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || number < 0) return std::nullopt;
+std::optional<double> jvm_number(std::string_view text) {
+  const int base = text.starts_with("0x") || text.starts_with("0X") ? 16 : 10;
+  if (base == 16) text.remove_prefix(2);
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
   const std::string_view unit = text.substr(static_cast<std::size_t>(end - text.data()));
-  if (unit.empty()) return number;
-  if (unit.size() != 1) return std::nullopt;
-  std::int64_t factor = 1;
-  switch (unit.front()) {
-    case 'k':
-    case 'K': factor = 1024; break;
-    case 'm':
-    case 'M': factor = kMebi; break;
-    case 'g':
-    case 'G': factor = kGibi; break;
-    case 't':
-    case 'T': factor = 1024 * kGibi; break;
-    default: return std::nullopt;
-  }
-  std::int64_t bytes = 0;
-  if (__builtin_mul_overflow(number, factor, &bytes)) return std::nullopt;
-  return bytes;
+  const std::size_t power = unit.empty() ? 0 : std::string_view("kmgt").find(lower(unit.front())) + 1;
+  if (error != std::errc() || unit.size() > 1 || (!unit.empty() && power == 0)) return std::nullopt;
+  return std::ldexp(static_cast<double>(number), static_cast<int>(10 * power));
 }
 
 bool sets_heap(std::string_view option) { return option.starts_with(kHeapFlag) || option.starts_with(kLongHeap); }
@@ -68,6 +65,7 @@ JvmSizes sizes_in(const TextList& options) {
     if (text.starts_with(kHeapFlag)) sizes.heap = parse_jvm_size(text.substr(kHeapFlag.size()));
     if (text.starts_with(kLongHeap)) sizes.heap = parse_jvm_size(text.substr(kLongHeap.size()));
     if (text.starts_with(kInitial)) sizes.initial = parse_jvm_size(text.substr(kInitial.size()));
+    if (text.starts_with(kLongInitial)) sizes.initial = parse_jvm_size(text.substr(kLongInitial.size()));
     if (text.starts_with(kDirectFlag)) sizes.direct = parse_jvm_size(text.substr(kDirectFlag.size()));
     if (text.starts_with(kPercentage)) sizes.percentage = parse_percentage(text.substr(kPercentage.size()));
   }

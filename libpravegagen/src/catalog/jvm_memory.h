@@ -11,8 +11,8 @@
 
 namespace pvg::memory {
 
-// "4g", "512m", "1048576": bytes; nullopt when it is no size.
-[[nodiscard]] std::optional<std::int64_t> parse_jvm_size(std::string_view text);
+// Reads a size as Java does, such as "4g", "512m" or "0x100000". Returns nullopt if the text is not a size.
+[[nodiscard]] std::optional<double> jvm_number(std::string_view text);
 
 struct JvmSizes {
   std::optional<std::int64_t> heap;     // -Xmx

@@ -32,12 +32,9 @@ constexpr std::array kBookkeeperWords = {
     BooleanWord{"false", false}, BooleanWord{"no", false}, BooleanWord{"off", false}, BooleanWord{"f", false}, BooleanWord{"n", false}};
 constexpr std::array kZookeeperWords = {BooleanWord{"true", true}, BooleanWord{"false", false}};
 
-template <std::size_t Size>
-std::optional<bool> meaning(const std::array<BooleanWord, Size>& words, std::string_view value) {
-  const auto found =
-      std::find_if(words.begin(), words.end(), [&](const BooleanWord& word) { return equal_ignoring_case(word.text, value); });
-  if (found == words.end()) return std::nullopt;
-  return found->on;
+std::span<const BooleanWord> boolean_words(Product product) {
+  if (product == Product::pravega) return kPravegaWords;
+  return product == Product::bookkeeper ? std::span<const BooleanWord>(kBookkeeperWords) : kZookeeperWords;
 }
 
 bool is_bounded(const Property& property) {
@@ -133,12 +130,12 @@ bool is_hexadecimal(const Property& property, std::string_view value) {
   return decodes && (value.starts_with("0x") || value.starts_with("0X"));
 }
 
-// Java's parseInt and parseLong; hexadecimal ones are left alone.
+// Java's parseInt and parseLong, or decode for a hexadecimal number.
 std::optional<PropertyProblem> number_problem(const Property& property, std::string_view value) {
-  if (is_hexadecimal(property, value)) return std::nullopt;
-  const std::string_view digits = value.starts_with('+') ? value.substr(1) : value;
+  const bool hexadecimal = is_hexadecimal(property, value);
+  const std::string_view digits = value.substr(hexadecimal ? 2 : value.starts_with('+') ? 1 : 0);
   std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number, hexadecimal ? 16 : 10);
   const bool whole = end == digits.data() + digits.size() && !digits.starts_with("+");
   if (error == std::errc::invalid_argument || !whole || (value.starts_with('+') && digits.starts_with('-'))) {
     return PropertyProblem{Code::property_type, property.strict,
@@ -149,7 +146,7 @@ std::optional<PropertyProblem> number_problem(const Property& property, std::str
   const bool narrow = property.type == PropertyType::int32;
   const bool fits = error == std::errc() && (!narrow || (number >= Narrow::min() && number <= Narrow::max()));
   if (!fits || number < property.least || number > property.most) return out_of_range(property, value, fits);
-  if (!property.allowed().empty() && !is_listed(property, digits, true)) return not_listed(property, value);
+  if (!property.allowed().empty() && !is_listed(property, std::to_string(number), true)) return not_listed(property, value);
   return std::nullopt;
 }
 
@@ -216,12 +213,18 @@ std::string bytes_meant(std::string_view value) {
 }
 
 std::optional<bool> property_switch(Product product, std::string_view value) {
-  const std::string_view trimmed = trim(value);
-  switch (product) {
-    case Product::pravega: return meaning(kPravegaWords, trimmed);
-    case Product::bookkeeper: return meaning(kBookkeeperWords, trimmed);
-    default: return meaning(kZookeeperWords, trimmed);
+  for (const BooleanWord& word : boolean_words(product)) {
+    if (equal_ignoring_case(word.text, trim(value))) return word.on;
   }
+  return std::nullopt;
+}
+
+std::vector<std::string_view> true_words(Product product) {
+  std::vector<std::string_view> out;
+  for (const BooleanWord& word : boolean_words(product)) {
+    if (word.on) out.push_back(word.text);
+  }
+  return out;
 }
 
 std::optional<PropertyProblem> property_value_problem(const Property& property, std::string_view value) {
@@ -258,7 +261,8 @@ Operand property_operand(const Property& property, std::string_view value) {
   }
   const bool hexadecimal = is_hexadecimal(property, trimmed);
   std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(trimmed.data() + (hexadecimal ? 2 : 0), last, number, hexadecimal ? 16 : 10);
+  const std::size_t prefix = hexadecimal ? 2 : trimmed.starts_with('+') ? 1 : 0;
+  const auto [end, error] = std::from_chars(trimmed.data() + prefix, last, number, hexadecimal ? 16 : 10);
   using Narrow = std::numeric_limits<std::int32_t>;
   const bool fits = property.type == PropertyType::int64 || (number >= Narrow::min() && number <= Narrow::max());
   return error == std::errc() && end == last && fits ? Operand{static_cast<double>(number), std::nullopt} : Operand{};

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "catalog/properties.h"
 #include "catalog/relation.h"
@@ -28,6 +29,9 @@ struct PropertyProblem {
 
 // The switch that a value means, as the property's server reads it; nullopt when it is none.
 [[nodiscard]] std::optional<bool> property_switch(Product product, std::string_view value);
+
+// Returns the lowercase words that a server reads as true.
+[[nodiscard]] std::vector<std::string_view> true_words(Product product);
 
 // What the value is in a relation: unknown where the server could not read it.
 [[nodiscard]] Operand property_operand(const Property& property, std::string_view value);

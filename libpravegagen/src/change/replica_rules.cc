@@ -1,10 +1,10 @@
 // The rules for the number of servers, and for how many of them restart at once.
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <utility>
 
+#include "catalog/property_value.h"
 #include "change/comparison.h"
 #include "compare/fixed_fields.h"
 #include "compare/workload_change.h"
@@ -43,10 +43,7 @@ class AckQuorums {
       for (const ComparedObject* workload : cluster.before) {
         if (workload->kind != "StatefulSet") continue;
         const effective::ServerConfig config = comparison_.old_server(*workload).config;
-        const std::string_view size = config.text("bookkeeper.ack.quorum.size");
-        std::int64_t quorum = kDefault;
-        std::from_chars(size.data(), size.data() + size.size(), quorum);
-        by_path_->emplace(config.ledger_path.value + " " + first_host(config), quorum);
+        by_path_->emplace(config.ledger_path.value + " " + first_host(config), config.integer("bookkeeper.ack.quorum.size"));
       }
     }
   }
@@ -57,7 +54,8 @@ class AckQuorums {
 
 // The `remaining` bookies must take over the ledgers.
 void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& remaining, Comparison& comparison) {
-  if (!equal_ignoring_case(comparison.new_server(remaining).config.text("autoRecoveryDaemonEnabled"), "false")) return;
+  if (property_switch(Product::bookkeeper, comparison.new_server(remaining).config.text("autoRecoveryDaemonEnabled")).value_or(true))
+    return;
   comparison.report_cluster(remaining,
                             {Verdict::data_loss,
                              Code::fewer_bookies,

@@ -5,6 +5,7 @@
 
 #include "catalog/bookie_directories.h"
 #include "catalog/immutable_options.h"
+#include "catalog/property_value.h"
 #include "change/comparison.h"
 #include "change/volumes.h"
 #include "compare/workload_change.h"
@@ -255,7 +256,8 @@ class ServerRules {
     const Setting before = old_.property_or_default(key);
     const Setting after = new_.property_or_default(key);
     if (!differs(before, after, "the option " + key)) return;
-    if (property.type == PropertyType::boolean && equal_ignoring_case(before.value, after.value)) return;
+    const std::optional<double> number = property_operand(property, before.value).number;
+    if (number && number == property_operand(property, after.value).number) return;  // The value has only another spelling.
     if (key == kLedgerStorageOption && is_same_ledger_storage(before.value, after.value)) return;
     const std::string name(after.found.alias != nullptr ? after.found.alias->name() : key);
     const bool is_certain = property.immutable != Immutable::unknown;

@@ -5,7 +5,6 @@
 #include "change/comparison.h"
 #include "compare/workload_change.h"
 #include "resources/version.h"
-#include "rules/storage_layout.h"
 #include "text/trim.h"
 
 namespace pvg::change {
@@ -64,20 +63,20 @@ class LongTermStorageRules {
   // ChunkedSegmentStorage finds segments by metadata that RollingStorage never wrote, and the other way round.
   void check_layout() {
     if (is_version_below(new_.version, old_.version)) return;  // The downgrade has its own finding.
-    const std::string before(old_.text(kStorageLayoutOption));
-    const std::string after(new_.text(kStorageLayoutOption));
+    const std::string before(old_.text(effective::kStorageLayoutOption));
+    const std::string after(new_.text(effective::kStorageLayoutOption));
     if (before == after || before.empty() || after.empty()) return;
     Finding finding{Verdict::data_loss, Code::immutable_option, "layout", "the data in long-term storage uses the " + before + " layout",
                     ""};
-    if (before == kRollingStorage && !is_version_below(new_.version, "0.13.0")) {
+    if (before == effective::kRollingStorage && !is_version_below(new_.version, "0.13.0")) {
       finding.message += ", which Pravega " + new_.version + " cannot read or convert";
-      finding.hint = concat({"stay on version 0.12 or earlier with the option ", kStorageLayoutOption, " set to ", before,
+      finding.hint = concat({"stay on version 0.12 or earlier with the option ", effective::kStorageLayoutOption, " set to ", before,
                              "; or copy the streams to a new cluster with a Pravega client"});
       finding.field = {"spec", "version"};
     } else {
       finding.message += ", but the segment stores would now use " + after + " and not find it";
-      finding.hint = concat({"in spec.pravega.options, set ", kStorageLayoutOption, " to ", before});
-      finding.field = FieldPath{"spec", "pravega", "options"} / kStorageLayoutOption;
+      finding.hint = concat({"in spec.pravega.options, set ", effective::kStorageLayoutOption, " to ", before});
+      finding.field = FieldPath{"spec", "pravega", "options"} / effective::kStorageLayoutOption;
     }
     comparison_.report_cluster(workload_, std::move(finding));
   }

@@ -7,7 +7,6 @@
 #include "change/comparison.h"
 #include "compare/workload_change.h"
 #include "resources/zookeeper_image.h"
-#include "rules/storage_layout.h"
 #include "text/trim.h"
 #include "value/reader.h"
 
@@ -39,7 +38,7 @@ Setting restored_setting(const std::string& name, const Value& stored) {
 }
 
 bool is_recorded_option(const Setting& setting, Component component) {
-  return setting.name == kStorageLayoutOption || (setting.found && is_compared_option(*setting.found.property, component));
+  return setting.name == effective::kStorageLayoutOption || (setting.found && is_compared_option(*setting.found.property, component));
 }
 
 void set_property(Setting setting, ServerConfig& config) {

@@ -226,21 +226,21 @@ CompileResult adopt(const std::vector<Source>& sources, std::size_t new_count, c
   as_operators.mode = Mode::operators;
   as_operators.runs = true;
   if (result.diagnostics.has_errors()) {
-    conclude(options, result.diagnostics);
+    finalize_diagnostics(options, result.diagnostics);
     return result;
   }
   // The resources run, so warnings about them are nothing new. A validation rule rejects only resources that the user supplied.
   Diagnostics problems;
-  Run run = read_again(taken.documents, sources, as_operators, problems);
+  const Compilation compilation{sources, as_operators, problems};
+  DecodedInput input = decode(taken.documents, compilation);
   const bool is_live = new_count == 0 && is_readable(problems);
-  complete(sources, as_operators, run, problems);
-  if (is_live || !problems.has_errors()) compile(run, problems);
+  const Run run = compile(std::move(input), compilation, is_live ? Build::despite_rules : Build::if_valid);
   for (const Diagnostic& problem : problems.all()) {
     if (problem.severity == Severity::error && !is_live) result.diagnostics.add(problem);
   }
   PreviousState state;
   if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, OldState::live, run, as_operators, result.diagnostics);
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<ObjectDifference> differences = changes(filled_differences(state.before, state.after));
   for (Diagnostic problem : problems.all()) {

@@ -7,20 +7,22 @@
 
 namespace pvg {
 
-FewestBookies::FewestBookies(Run& run) : run_(run) {
-  const std::int32_t least = value_or_empty(run.platform.bookie_scaler).min.value_or(0);
-  if (!autoscales_bookies(run) || least < 1) return;
-  for (BookkeeperResource& resource : run.program.bookkeeper) {
-    counts_.push_back(std::max(least, resource.spec.replicas.value_or(0)));
+BookieCounts use_fewest_bookies(DecodedInput& input) {
+  const std::int32_t least = value_or_empty(input.platform.bookie_scaler).min.value_or(0);
+  BookieCounts counts;
+  if (!autoscales_bookies(input) || least < 1) return counts;
+  for (BookkeeperResource& resource : input.program.bookkeeper) {
+    counts.push_back(std::max(least, resource.spec.replicas.value_or(0)));
     resource.spec.replicas = least;
   }
+  return counts;
 }
 
-FewestBookies::~FewestBookies() {
-  for (std::size_t i = 0; i < counts_.size(); ++i) {
-    BookkeeperResource& resource = run_.program.bookkeeper[i];
-    resource.spec.replicas = counts_[i];
-    for (Node& node : run_.graph.nodes) {
+void restore_bookie_counts(const BookieCounts& counts, Run& run) {
+  for (std::size_t i = 0; i < counts.size(); ++i) {
+    BookkeeperResource& resource = run.program.bookkeeper[i];
+    resource.spec.replicas = counts[i];
+    for (Node& node : run.graph.nodes) {
       auto* set = node.origin == resource.document ? std::get_if<kube::StatefulSet>(&node.object) : nullptr;
       if (set != nullptr) set->replicas = hardened::bookies_in(set->metadata.name, resource);
     }

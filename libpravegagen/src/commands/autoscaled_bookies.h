@@ -5,23 +5,18 @@
 #include <cstdint>
 #include <vector>
 
-#include "commands/compile.h"
+#include "commands/passes.h"
 
 namespace pvg {
 
-// While it exists, each autoscaled BookkeeperCluster of the run has the minimum count. Its destructor also updates the graph.
-class FewestBookies {
- public:
-  explicit FewestBookies(Run& run);
-  FewestBookies(const FewestBookies&) = delete;
-  FewestBookies& operator=(const FewestBookies&) = delete;
-  ~FewestBookies();
+using BookieCounts = std::vector<std::int32_t>;
 
- private:
-  Run& run_;
-  std::vector<std::int32_t> counts_;
-};
+// Gives each autoscaled BookkeeperCluster the minimum count, and returns the current counts.
+BookieCounts use_fewest_bookies(DecodedInput& input);
+void restore_bookie_counts(const BookieCounts& counts, Run& run);
 
-[[nodiscard]] inline bool autoscales_bookies(const Run& run) { return run.mode == Mode::hardened && run.platform.bookie_scaler; }
+[[nodiscard]] inline bool autoscales_bookies(const DecodedInput& input) {
+  return input.mode == Mode::hardened && input.platform.bookie_scaler;
+}
 
 }  // namespace pvg

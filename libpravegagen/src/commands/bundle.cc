@@ -50,7 +50,7 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     Diagnostics diagnostics;
     const std::vector<Source> changed = with_settings(sources, settings, diagnostics);
     if (diagnostics.has_errors()) return std::nullopt;
-    const Run run = compiled(changed, options, diagnostics);
+    const Run run = compile({changed, options, diagnostics});
     if (diagnostics.has_errors()) return std::nullopt;
     Variant out;
     out.warnings = warnings_of(diagnostics);
@@ -92,8 +92,8 @@ ChartFacts facts_of(const std::vector<Value>& resources, const Platform& platfor
 CompileResult bundle(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format,
                      std::vector<std::string>& texts) {
   CompileResult result;
-  const Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, result.diagnostics);
+  const Run run = compile({sources, options, result.diagnostics});
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const Value::List filled = filled_resources(run);
   const std::vector<Value> resources(filled.begin(), filled.end());
@@ -108,7 +108,7 @@ CompileResult bundle(const std::vector<Source>& sources, const CompileOptions& o
     files = kustomization_files(variants_of(sources, options, {}, Tests::none), resources);
   }
   for (BundleFile& file : files) {
-    result.objects.push_back({"", "File", "", std::move(file.path), "", "", Value()});
+    result.objects.push_back({"", "File", "", std::move(file.path), "", "", {}});
     texts.push_back(std::move(file.text));
   }
   return result;

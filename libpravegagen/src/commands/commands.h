@@ -37,7 +37,7 @@ struct CompileOptions {
   bool runs = false;                  // the input is what runs: whether the operators would take it is no question
   bool claims = false;                // render says what the clusters take for themselves (graph/claims.h)
   OverlayFunction overlay;            // none: overlays are an error
-  std::vector<std::string> overlays;  // after those of the RenderConfig
+  std::vector<std::string> overlays;  // They follow those of the RenderConfig. An empty name stands for the function itself.
   std::vector<std::string> accepted;  // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
   std::vector<std::string> restart;   // The components that a plan restarts, such as "segment-store".
   std::vector<std::string> replace;   // The names of the pods that a plan replaces.
@@ -52,7 +52,8 @@ struct RenderedObject {
   std::string name;
   std::string_view component;  // of a literal, as the role: the C API hands out the zero behind it
   std::string_view role;
-  Value value;  // filled by what works on trees only
+  std::vector<std::string> map_path;  // The keys that lead to the object in OutputFormat::map.
+  std::string map_pointer = {};
 };
 
 struct CompileResult {

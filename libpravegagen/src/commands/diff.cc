@@ -153,10 +153,10 @@ CompileResult difference(const std::vector<Source>& sources, std::size_t new_cou
   if (old == OldState::objects) {
     read_both(sources, new_count, state.before, state.after, result.diagnostics);
   } else {
-    now = compiled(sources, options, result.diagnostics, 0, new_count);
+    now = compile({sources, options, result.diagnostics}, 0, new_count);
     if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
   }
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
   if (old != OldState::objects) warn_of_unsafe_changes(sources, options, state, now, differences, result.diagnostics);

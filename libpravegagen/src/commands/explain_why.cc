@@ -380,7 +380,7 @@ CompileResult explain_why(const std::vector<Source>& sources, const CompileOptio
     return result;
   }
   const WhyQuery question{object.substr(0, slash), object.substr(slash + 1), *parsed};
-  const Run run = compiled(sources, options, result.diagnostics);
+  const Run run = compile({sources, options, result.diagnostics});
   if (!result.diagnostics.has_errors()) {
     const std::vector<ComparedObject> objects = compared_objects(run.graph);
     const ComparedObject* found = asked_object(objects, question, result.diagnostics);
@@ -410,7 +410,7 @@ CompileResult explain_why(const std::vector<Source>& sources, const CompileOptio
       }
     }
   }
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) result.output.clear();
   return result;
 }

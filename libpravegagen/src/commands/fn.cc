@@ -192,15 +192,15 @@ std::string stream(const Handed& handed, const Graph& graph, const std::vector<S
 CompileResult run_function(const std::vector<Source>& sources, const CompileOptions& options) {
   CompileResult result;
   const Handed handed = take_apart(sources, result.diagnostics);
-  Run run = read_again(handed.documents, sources, options, result.diagnostics);
-  complete(sources, options, run, result.diagnostics);
-  if (is_readable(result.diagnostics)) compile(run, result.diagnostics);
+  const Compilation compilation{sources, options, result.diagnostics};
+  Run run = compile(decode(handed.documents, compilation), compilation);
   drop_handed(handed, run.graph);
   result.objects = rendered_objects(run.graph);
   refuse_twins(handed, result.objects, options.default_namespace, result.diagnostics);
   result.diagnostics = told(result.diagnostics, handed);
-  conclude(options, run, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   const bool failed = result.diagnostics.has_errors();
+  if (failed) run.graph.nodes.clear();
   if (handed.is_resource_list) {
     result.output =
         resource_list(handed, items_of(handed, run.graph, failed, sources.front()), function_results(result.diagnostics, handed, sources));

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "graph/broken_edges.h"
 #include "graph/changed_map.h"
 #include "graph/object_fields.h"
 #include "graph/object_map.h"
@@ -24,24 +25,9 @@ void report(const Run& run, Severity severity, Code code, std::string message, s
   }
 }
 
-void report_failure(const Run& run, std::string message, std::string hint, Diagnostics& diagnostics) {
+bool report_failure(const Run& run, std::string message, std::string hint, Diagnostics& diagnostics) {
   report(run, Severity::error, Code::bad_overlay, std::move(message), std::move(hint), diagnostics);
-}
-
-std::vector<Overlay> overlays_of(const Run& run) {
-  std::vector<Overlay> out;
-  if (run.config.spec.overlays) {
-    for (const std::string& name : *run.config.spec.overlays) out.push_back({name, run.config.source});
-  }
-  for (const std::string& name : run.overlays) out.push_back({name, {}});
-  return out;
-}
-
-std::string json_of(const Value& value) {
-  std::string out;
-  JsonWriter writer(out, JsonWriter::Style::compact);
-  write_value(writer, value);
-  return out;
+  return false;
 }
 
 // A misspelled field is reported in an overlay as it is in a custom resource.
@@ -61,16 +47,24 @@ void check_overlaid_objects(const Run& run, const Graph& graph, const Source& an
 
 }  // namespace
 
-void apply_overlays(Run& run, Diagnostics& diagnostics) {
-  const std::vector<Overlay> overlays = overlays_of(run);
-  if (overlays.empty() || diagnostics.has_errors()) return;
-  if (!run.overlay) {
+std::vector<Overlay> overlays_of(const DecodedInput& input, const CompileOptions& options) {
+  std::vector<Overlay> out;
+  for (const std::string& name : value_or_empty(input.config.spec.overlays)) out.push_back({name, input.config.source});
+  for (const std::string& name : options.overlays) out.push_back({name, {}});
+  return out;
+}
+
+bool apply_overlays(Run& run, const Compilation& compilation) {
+  const auto& [sources, options, diagnostics] = compilation;
+  const std::vector<Overlay> overlays = overlays_of(run, options);
+  if (overlays.empty() || diagnostics.has_errors()) return false;
+  if (!options.overlay) {
     return report_failure(
         run, "overlays are configured, but this application cannot evaluate them, so the rendered manifests would be incomplete",
-        "render with the pravegagen CLI, or remove the overlays", diagnostics);
+        "render with the pravegagen CLI, pass an overlay function, or remove the overlays", diagnostics);
   }
   std::string text;
-  if (!run.overlay(json_of(object_map(run.graph)), overlays, text)) return report_failure(run, std::move(text), "", diagnostics);
+  if (!options.overlay(compact_json(object_map(run.graph)), overlays, text)) return report_failure(run, std::move(text), "", diagnostics);
 
   const Source answer{"<overlays>", std::move(text)};
   std::vector<Document> documents;
@@ -80,9 +74,18 @@ void apply_overlays(Run& run, Diagnostics& diagnostics) {
     return report_failure(run, "the output of the overlays is not a single valid JSON document", "", diagnostics);
   }
   const Value map = documents.empty() ? Value() : documents.front().root;
+  if (!options.runs) run.before_overlays = run.graph;
   std::vector<MapProblem> wrong = take_object_map(map, run.config.document, run.graph);
   for (MapProblem& problem : wrong) report_failure(run, "after applying the overlays, " + problem.message, problem.hint, diagnostics);
   if (wrong.empty()) check_overlaid_objects(run, run.graph, answer, diagnostics);
+  return wrong.empty();
+}
+
+void check_overlay_edges(const Run& run, const Compilation& compilation) {
+  if (!run.before_overlays) return;
+  for (MapProblem& problem : broken_edges(*run.before_overlays, run.graph)) {
+    report(run, Severity::warning, Code::broken_edge, std::move(problem.message), std::move(problem.hint), compilation.diagnostics);
+  }
 }
 
 }  // namespace pvg

@@ -1,13 +1,18 @@
-// Overlays: programs that change the objects of a run before they are checked and written. The core knows neither their language nor
-// their files; who calls it gives a function that applies them (OverlayFunction in compile.h).
+// Applies the overlays of a run, and checks their result.
 #pragma once
 
-#include "commands/compile.h"
+#include <vector>
+
+#include "commands/passes.h"
 
 namespace pvg {
 
-// Has the overlays of the RenderConfig and of the options applied to the graph, in that order; nothing when there are none. What goes
-// wrong is an error at the RenderConfig's list.
-void apply_overlays(Run& run, Diagnostics& diagnostics);
+// Returns the overlays of the RenderConfig, followed by those of the options.
+[[nodiscard]] std::vector<Overlay> overlays_of(const DecodedInput& input, const CompileOptions& options);
+
+// Returns whether overlays have run successfully.
+[[nodiscard]] bool apply_overlays(Run& run, const Compilation& compilation);
+
+void check_overlay_edges(const Run& run, const Compilation& compilation);
 
 }  // namespace pvg

@@ -13,7 +13,7 @@
 #include "commands/graph.h"
 #include "commands/tree_text.h"
 #include "compare/workload_change.h"
-#include "effective/server_rules.h"
+#include "effective/rendered_servers.h"
 #include "health/live_query.h"
 #include "health/live_state.h"
 #include "operations/action_json.h"
@@ -209,6 +209,7 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
   for (const ComparedObject& object : objects) {
     if (is_workload(object)) workloads.emplace(object.node->origin, &object);
   }
+  effective::RenderedServers servers(run.graph);
   std::vector<ClusterMetadata> out;
   for (std::size_t i = 0; i < run.program.pravega.size(); ++i) {
     const PravegaResource& resource = run.program.pravega[i];
@@ -218,7 +219,12 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
     const bool is_beside = ensemble != nullptr && ensemble->namespace_ == resource.namespace_;
     out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, storage_outside(resource, objects),
                    ensemble, is_beside ? ensemble : workloads[resource.document]});
-    if (run.links.pravega[i].bookkeeper != nullptr) out.back().ledgers = ledger_path_option(pravega_of(resource)).value.value_or("");
+    const BookkeeperResource* bookkeeper = run.links.pravega[i].bookkeeper;
+    const EffectiveSettings& store = servers.settings(resource.document, Component::segment_store);
+    if (bookkeeper == nullptr || !store.sets_ledger_path) continue;
+    // A path that these bookies do not use can belong to another cluster.
+    const std::string& used = servers.settings(bookkeeper->document, Component::bookie).ledger_path;
+    if (used.empty() || used == store.ledger_path) out.back().ledgers = store.ledger_path;
   }
   return out;
 }
@@ -301,7 +307,7 @@ Value plan_value(const Plan& plan) {
 CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_count, OldState old, const CompileOptions& options,
                           OutputFormat format, std::size_t& blockers) {
   CompileResult result;
-  Run now = compiled(sources, options, result.diagnostics, 0, new_count);
+  Run now = compile({sources, options, result.diagnostics}, 0, new_count);
   if (format != OutputFormat::html) now.model = {};  // Only the diagram needs the model.
   PreviousState state;
   Plan plan;
@@ -312,7 +318,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   }
   const Stages& stages = plan.stages;
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   if (format == OutputFormat::html) {
@@ -334,7 +340,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
   CompileResult result;
   CompileOptions running = options;
   running.runs = true;  // The rules for a server's configuration must not prevent its removal.
-  const Run run = compiled(sources, running, result.diagnostics, 0, input_count);
+  const Run run = compile({sources, running, result.diagnostics}, 0, input_count);
   refuse_blank(sources, input_count, result.diagnostics);
   std::vector<ComparedObject> live = read_objects(sources, input_count, sources.size(), result.diagnostics);
   Stages stages;
@@ -347,7 +353,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
     stages.notes.insert(stages.notes.end(), notes.begin(), notes.end());
   }
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
@@ -369,7 +375,7 @@ CompileResult advise_scale(const std::vector<Source>& sources, const CompileOpti
                             false});
     return result;
   }
-  const Run run = compiled(sources, options, result.diagnostics);
+  const Run run = compile({sources, options, result.diagnostics});
   const Stacks stacks = result.diagnostics.has_errors() ? Stacks() : stacks_of(run);
   if (stacks.empty() && !result.diagnostics.has_errors()) {
     result.diagnostics.add({Code::promise_unclear,
@@ -381,13 +387,13 @@ CompileResult advise_scale(const std::vector<Source>& sources, const CompileOpti
                             {},
                             false});
   }
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<effective::Capacity> capacities = effective::capacities(run.program, run.links, run.graph);
+  const DeploymentSettings settings = effective::settings_of(run.program, run.graph);
   std::vector<ScaleAdvice> advice;
   for (std::size_t i = 0; i < stacks.size(); ++i) {
-    const auto& pravega = run.program.pravega[i].spec.pravega;
-    advice.push_back(scale_advice(stacks[i], segment_containers(value_or_empty(pravega)), *wanted, capacities[i]));
+    advice.push_back(scale_advice(stacks[i], settings.segment_stores[i].segment_containers, *wanted, capacities[i]));
   }
   result.output = format == OutputFormat::text ? advice_text(advice) : tree_text(advice_value(advice), format);
   return result;

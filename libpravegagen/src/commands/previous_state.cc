@@ -18,16 +18,17 @@ namespace pvg {
 namespace {
 
 // Without a flag, the previous input has the mode that its RenderConfig sets, or else the mode of the new input.
-Run read_previous(const std::vector<Source>& sources, std::size_t new_count, const Run& now, CompileOptions& options,
-                  Diagnostics& problems) {
+DecodedInput read_previous(const std::vector<Source>& sources, std::size_t new_count, const Run& now, CompileOptions& options,
+                           Diagnostics& problems) {
   options.runs = true;
   if (options.old_mode) options.mode = options.old_mode;
-  Run run = read(sources, options, problems, new_count);
-  const bool is_stated = options.mode || run.config.spec.mode;
-  options.mode = is_stated ? run.mode : now.mode;
-  if (options.mode == run.mode) return run;
+  const Compilation compilation{sources, options, problems};
+  DecodedInput input = decode(parse(compilation, new_count), compilation);
+  const bool is_stated = options.mode || input.config.spec.mode;
+  options.mode = is_stated ? input.mode : now.mode;
+  if (options.mode == input.mode) return input;
   problems = Diagnostics();
-  return read(sources, options, problems, new_count);
+  return decode(parse(compilation, new_count), compilation);
 }
 
 // With these errors the objects are incomplete or ambiguous.
@@ -56,9 +57,9 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
                          PreviousState& state, Diagnostics& diagnostics) {
   Diagnostics problems;
   Run& run = state.run;
-  run = read_previous(sources, new_count, now, options, problems);
-  run.platform.tool = now.platform.tool;  // The annotations for a tool are not a change.
-  const bool is_usable = compile_despite_rules(sources, options, run, problems);
+  DecodedInput input = read_previous(sources, new_count, now, options, problems);
+  input.platform.tool = now.platform.tool;  // The annotations for a tool are not a change.
+  const bool is_usable = compile_despite_rules(std::move(input), {sources, options, problems}, run);
   for (const Diagnostic& problem : problems.all()) {
     if (problem.severity != Severity::error) continue;
     if (!is_usable && (run.graph.nodes.empty() || spoils_objects(problem))) diagnostics.add(problem);
@@ -112,11 +113,14 @@ void restore_installed_counts(PreviousState& state) {
 
 }  // namespace
 
-bool compile_despite_rules(const std::vector<Source>& sources, const CompileOptions& options, Run& run, Diagnostics& problems) {
-  if (!is_readable(problems)) return false;
-  complete(sources, options, run, problems);
-  compile(run, problems);
-  return std::none_of(problems.all().begin(), problems.all().end(), spoils_objects);
+bool compile_despite_rules(DecodedInput input, const Compilation& compilation, Run& run) {
+  const bool is_decoded = is_readable(compilation.diagnostics);
+  if (is_decoded) {
+    run = compile(std::move(input), compilation, Build::despite_rules);
+  } else {
+    static_cast<DecodedInput&>(run) = std::move(input);
+  }
+  return !run.graph.nodes.empty() && std::ranges::none_of(compilation.diagnostics.all(), spoils_objects);
 }
 
 PreviousState live_state(std::vector<ComparedObject> objects, std::vector<ComparedObject> rendered, const CompileOptions& options,

@@ -29,8 +29,7 @@ struct PreviousState {
 };
 
 // Compiles a run that has been read, even if validation rules reject it. Returns whether its objects can be compared.
-[[nodiscard]] bool compile_despite_rules(const std::vector<Source>& sources, const CompileOptions& options, Run& run,
-                                         Diagnostics& problems);
+[[nodiscard]] bool compile_despite_rules(DecodedInput input, const Compilation& compilation, Run& run);
 
 // Reads the sources from `new_count` on as the old side. The state is usable unless this adds an error to `diagnostics`.
 //

@@ -95,6 +95,14 @@ std::string write(const Graph& graph, OutputFormat format) {
   return out;
 }
 
+// The run has no objects if there was an error.
+Run final_run(const Compilation& compilation) {
+  Run run = compile(compilation);
+  finalize_diagnostics(compilation.options, compilation.diagnostics);
+  if (compilation.diagnostics.has_errors()) run.graph.nodes.clear();
+  return run;
+}
+
 Diagnostic no_such_kind(std::string_view kind) {
   Diagnostic problem;
   problem.code = Code::unknown_kind;
@@ -144,12 +152,13 @@ Value::List filled_resources(const Run& run) {
 
 CompileResult render(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
+  Run run = compile({sources, options, result.diagnostics});
   if (options.claims) {
     result.claims = claims_of(run.program, run.platform, run.graph, run.config.spec.kubernetes_cluster.value_or(""));
     for (Claim& claim : result.claims) claim.location = written_at(sources, claim.location);
   }
-  conclude(options, run, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
+  if (result.diagnostics.has_errors()) return result;
   result.objects = rendered_objects(run.graph);
   result.output = write(run.graph, format);
   return result;
@@ -157,8 +166,7 @@ CompileResult render(const std::vector<Source>& sources, const CompileOptions& o
 
 CompileResult render_objects(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string>& texts) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, run, result.diagnostics);
+  const Run run = final_run({sources, options, result.diagnostics});
   result.objects = rendered_objects(run.graph);
   for (const Node& node : run.graph.nodes) write_part(texts.emplace_back(), node, OutputFormat::yaml, true);
   return result;
@@ -166,8 +174,7 @@ CompileResult render_objects(const std::vector<Source>& sources, const CompileOp
 
 CompileResult render_each(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format, const TakeObject& take) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, run, result.diagnostics);
+  const Run run = final_run({sources, options, result.diagnostics});
   result.objects = rendered_objects(run.graph);
   std::string text;
   for (std::size_t i = 0; const Node& node : run.graph.nodes) {
@@ -180,8 +187,7 @@ CompileResult render_each(const std::vector<Source>& sources, const CompileOptio
 
 CompileResult validate(const std::vector<Source>& sources, const CompileOptions& options) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, run, result.diagnostics);
+  const Run run = final_run({sources, options, result.diagnostics});
   result.objects = rendered_objects(run.graph);
   return result;
 }
@@ -189,7 +195,7 @@ CompileResult validate(const std::vector<Source>& sources, const CompileOptions&
 CompileResult read_matrix(const std::vector<Source>& sources, std::vector<std::string>& texts) {
   CompileResult result;
   for (MatrixEnvironment& environment : read_render_matrix(sources.front(), result.diagnostics)) {
-    result.objects.push_back({"", "Environment", "", std::move(environment.name).value_or(""), "", "", Value()});
+    result.objects.push_back({"", "Environment", "", std::move(environment.name).value_or(""), "", "", {}});
     std::string& text = texts.emplace_back();
     for (const std::string& setting : environment.settings.value_or(TextList{})) text.append(setting).append("\n");
   }
@@ -198,10 +204,9 @@ CompileResult read_matrix(const std::vector<Source>& sources, std::vector<std::s
 
 CompileResult fill_defaults(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  Run run = read(sources, options, result.diagnostics);
-  complete(sources, options, run, result.diagnostics);
-  if (is_readable(result.diagnostics)) check_servers_only(sources, options, run, result.diagnostics);
-  conclude(options, result.diagnostics);
+  const Compilation compilation{sources, options, result.diagnostics};
+  Run run = compile(decode(parse(compilation), compilation), compilation, Build::never);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const auto name_members = [](auto& resources, const auto& links) {
     for (std::size_t i = 0; i < links.size(); ++i) {
@@ -217,8 +222,9 @@ CompileResult fill_defaults(const std::vector<Source>& sources, const CompileOpt
 // Nothing but reading is needed: a resource whose settings do not go together can still be converted.
 CompileResult convert(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  const Run run = read(sources, options, result.diagnostics);
-  conclude(options, result.diagnostics);
+  const Compilation compilation{sources, options, result.diagnostics};
+  const DecodedInput run = decode(parse(compilation), compilation);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   if (format == OutputFormat::yaml) {
     for (const Document* document : run.program.documents) {
@@ -235,8 +241,7 @@ CompileResult convert(const std::vector<Source>& sources, const CompileOptions& 
 
 CompileResult explain_survival(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, run, result.diagnostics);
+  const Run run = final_run({sources, options, result.diagnostics});
   if (result.diagnostics.has_errors()) return result;
   Stacks stacks = stacks_of(run);
   const Stacks ensembles = survival::standalone_ensembles(run.program, run.links, run.platform, run.model, run.graph);
@@ -259,13 +264,13 @@ CompileResult explain_survival(const std::vector<Source>& sources, const Compile
 
 CompileResult lint_objects(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format, std::size_t& findings) {
   CompileResult result;
-  const Run run = compiled(sources, options, result.diagnostics);
+  const Run run = compile({sources, options, result.diagnostics});
   const std::vector<Value> objects = trees_of(run.graph);
   std::vector<LintFinding> found = lint(objects, run.platform.pod_security, run.platform.kubernetes.minor);
   for (LintFinding& finding : lint_for_tool(objects, run.platform.tool)) found.push_back(std::move(finding));
   for (LintFinding& finding : effective::lint_access(objects)) found.push_back(std::move(finding));
   found = waived(std::move(found), run.config, result.diagnostics);
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   findings = found.size();
   result.output = format == OutputFormat::text ? lint_text(found) : tree_text(lint_value(found), format);
@@ -274,8 +279,7 @@ CompileResult lint_objects(const std::vector<Source>& sources, const CompileOpti
 
 CompileResult list_images(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, run, result.diagnostics);
+  const Run run = final_run({sources, options, result.diagnostics});
   if (result.diagnostics.has_errors()) return result;
   const std::vector<Image> images = images_of(trees_of(run.graph));
   report_upkeep(images, result.diagnostics);

@@ -19,8 +19,8 @@ CompileResult starter_file(std::string_view size, std::string_view storage, std:
 
 CompileResult summarize(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
-  const Run run = compiled(sources, options, result.diagnostics);
-  conclude(options, result.diagnostics);
+  const Run run = compile({sources, options, result.diagnostics});
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   std::vector<Value> objects;
   for (const Node& node : run.graph.nodes) objects.push_back(tree_of(node));

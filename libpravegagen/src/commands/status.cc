@@ -12,6 +12,7 @@
 #include "commands/tree_text.h"
 #include "compare/live_objects.h"
 #include "compare/workload_change.h"
+#include "effective/rendered_servers.h"
 #include "program/documents.h"
 #include "resolve/hardened_pravega.h"
 #include "resources/object_names.h"
@@ -35,7 +36,7 @@ ClusterName cluster_of(const Document& origin, const std::string& namespace_) {
 // The input describes a running cluster, so a rule for new inputs must not reject it.
 Run compiled_as_running(const std::vector<Source>& sources, CompileOptions options, Diagnostics& diagnostics) {
   options.runs = true;
-  return compiled(sources, options, diagnostics);
+  return compile({sources, options, diagnostics});
 }
 
 // The place is told in the message: the text that it is in is gone when somebody asks for it.
@@ -133,6 +134,7 @@ std::string spoken_names(const std::vector<ClusterStatus>& clusters) {
 std::vector<ExpectedWorkload> workloads_of(const Run& run) {
   std::map<const Document*, std::size_t> pravega;
   for (std::size_t i = 0; i < run.program.pravega.size(); ++i) pravega.emplace(run.program.pravega[i].document, i);
+  effective::RenderedServers servers(run.graph);
   std::vector<ExpectedWorkload> out;
   for (const ComparedObject& object : compared_objects(run.graph)) {
     if (object.node->role != Role::workload) continue;
@@ -141,7 +143,7 @@ std::vector<ExpectedWorkload> workloads_of(const Run& run) {
     const auto index = pravega.find(object.node->origin);
     if (object.node->component != Component::segment_store || index == pravega.end()) continue;
     if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;
-    out.back().ensemble_size = run.model.pravega[index->second].segment_store.ledgers.ensemble;
+    out.back().ensemble_size = servers.settings(object.node->origin, Component::segment_store).ledgers.ensemble;
   }
   return out;
 }
@@ -151,7 +153,7 @@ Watched watch(const std::vector<Source>& sources, const CompileOptions& options,
   if (!sources.empty()) {
     out.expected = workloads_of(compiled_as_running(sources, options, diagnostics));
   }
-  conclude(options, diagnostics);
+  finalize_diagnostics(options, diagnostics);
   return out;
 }
 
@@ -236,7 +238,7 @@ CompileResult stream_checks(const std::vector<Source>& sources, const CompileOpt
   const Run run = compiled_as_running(sources, options, result.diagnostics);
   if (run.program.pravega.empty() && !result.diagnostics.has_errors())
     report_nothing("the stream check requires a PravegaCluster, but the input has none", "", result.diagnostics);
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<Value> jobs = stream_check_jobs(run);
   if (format == OutputFormat::yaml) {

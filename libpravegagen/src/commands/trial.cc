@@ -79,10 +79,9 @@ std::optional<Run> compiled_with(const std::vector<Source>& sources, const Compi
   CompileOptions same = options;
   same.mode = run.mode;
   Diagnostics unheard;
-  Run out = read_again(std::move(copies), sources, same, unheard);
-  complete(sources, same, out, unheard);
-  if (unheard.has_errors()) return std::nullopt;
-  compile(out, unheard);
+  const Compilation compilation{sources, same, unheard};
+  Run out = compile(decode(std::move(copies), compilation), compilation);
+  if (out.graph.nodes.empty()) return std::nullopt;
   return out;
 }
 

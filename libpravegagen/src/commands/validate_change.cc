@@ -53,14 +53,14 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
 
 CompileResult validate_change(const std::vector<Source>& sources, std::size_t new_count, const CompileOptions& options) {
   CompileResult result;
-  Run now = compiled(sources, options, result.diagnostics, 0, new_count);
+  Run now = compile({sources, options, result.diagnostics}, 0, new_count);
   result.objects = rendered_objects(now.graph);
   bool is_comparable = !result.diagnostics.has_errors();
   if (!is_comparable) {
     // One run reports both the errors of the input and its unsafe changes.
     Diagnostics known;
-    now = read(sources, options, known, 0, new_count);
-    is_comparable = compile_despite_rules(sources, options, now, known);
+    const Compilation again{sources, options, known};
+    is_comparable = compile_despite_rules(decode(parse(again, 0, new_count), again), again, now);
   }
   if (!refuse_blank(sources, new_count, result.diagnostics)) {
     Diagnostics problems;
@@ -71,7 +71,7 @@ CompileResult validate_change(const std::vector<Source>& sources, std::size_t ne
       report_findings(sources, options, state, now, result.diagnostics);
     }
   }
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   return result;
 }
 

@@ -30,7 +30,6 @@ Graph build_graph(const Model& model) {
     add_controller(pravega.controller, graph);
     add_on_request(pravega.controller.workload, Component::controller, graph);
   }
-  add_monitoring(model.monitoring, graph);
   return graph;
 }
 

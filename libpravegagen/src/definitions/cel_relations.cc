@@ -6,7 +6,10 @@
 #include <string_view>
 
 #include "catalog/properties.h"
+#include "catalog/property_value.h"
 #include "catalog/relation.h"
+#include "catalog/simple_rules.h"
+#include "rules/rules.h"
 #include "text/ascii.h"
 #include "text/trim.h"
 
@@ -39,6 +42,12 @@ bool is_decidable(const std::vector<std::string_view>& names, Product product) {
   });
 }
 
+std::string cel_true_words(Product product) {
+  std::string out;
+  for (const std::string_view word : true_words(product)) out += concat({out.empty() ? "['" : ", '", word, "'"});
+  return out + "]";
+}
+
 std::string cel_token(std::string_view token, Product product, const std::vector<std::string_view>& names) {
   if (token == "and") return "&&";
   if (token == "or") return "||";
@@ -48,7 +57,7 @@ std::string cel_token(std::string_view token, Product product, const std::vector
   if (name == names.end()) return std::string(token);
   const std::string variable = "v" + std::to_string(name - names.begin());
   if (is_number(*find_property(product, token).property)) return "double(" + variable + ")";
-  return "(" + variable + ".lowerAscii() in ['true', 'yes', 'on', 't', 'y', '1'])";
+  return "(" + variable + ".trim().lowerAscii() in " + cel_true_words(product) + ")";
 }
 
 std::string cel_of(std::string_view expression, Product product, const std::vector<std::string_view>& names) {
@@ -57,10 +66,10 @@ std::string cel_of(std::string_view expression, Product product, const std::vect
   return out;
 }
 
-// The renderer replaces the server's default of these (resolve/derived_settings.cc).
+// The renderer computes these from other settings (resolve/derived_settings.cc and program/defaults_pravega.cc).
 bool is_derived(std::string_view key) {
   return key == "gcWaitTime" || key == "minorCompactionInterval" || key == "majorCompactionInterval" ||
-         key == "durablelog.checkpoint.commit.count.min";
+         key == "durablelog.checkpoint.commit.count.min" || key.ends_with(".container.count");
 }
 
 // The option, under its former name first, else the default.
@@ -75,8 +84,17 @@ std::string value_of(const Property& property, std::string_view otherwise) {
   return out + "'" + std::string(otherwise) + "'";
 }
 
+std::vector<std::string_view> operands_of(const Relation& relation) {
+  std::vector<std::string_view> names = names_in(relation.needed);
+  for (const std::string_view name : names_in(relation.condition)) {
+    if (std::ranges::count(names, name) == 0) names.push_back(name);
+  }
+  return names;
+}
+
 // Each value is bound to a variable; what is no number is said by another rule.
-std::string rule_of(const Relation& relation, Product product, const std::vector<std::string_view>& names) {
+std::string rule_of(const Relation& relation, Product product) {
+  const std::vector<std::string_view> names = operands_of(relation);
   std::string begin;
   std::string guard;
   std::string end;
@@ -85,7 +103,8 @@ std::string rule_of(const Relation& relation, Product product, const std::vector
     const Property& property = *find_property(product, names[i]).property;
     // A derived default cannot be compared. An empty value is no number, so it satisfies the rule.
     const bool unknown = is_derived(names[i]) && relation.needed.find(names[i]) != std::string_view::npos;
-    begin += "[" + value_of(property, unknown ? std::string_view() : property.otherwise()) + "].all(" + variable + ", ";
+    const std::string_view otherwise = names[i] == "bookkeeper.ack.quorum.size" ? "3" : property.otherwise();  // Both modes raise it.
+    begin += "[" + value_of(property, unknown ? std::string_view() : otherwise) + "].all(" + variable + ", ";
     if (is_number(property)) guard += "!" + variable + ".matches('^[0-9]{1,15}([.][0-9]{1,9})?$') || ";
     end += ")";
   }
@@ -99,15 +118,23 @@ std::vector<CelChange> server_relation_rules(const KnownKind& known) {
   std::vector<CelChange> out;
   const std::optional<Options> options = options_of_kind(known);
   if (!options) return out;
+  for (const CelRule& rule : server_rules(known)) {
+    constexpr std::string_view kWords = "TRUE_WORDS";
+    std::string text(rule.rule);
+    for (std::size_t at = 0; (at = text.find(kWords)) != std::string::npos;)
+      text.replace(at, kWords.size(), cel_true_words(options->product));
+    out.push_back({std::string(rule.at), std::move(text), std::string(rule.message)});
+  }
+  for (const SimpleRule& rule : kSimpleRules) {
+    if (rule.product != options->product || rule.kind == SimpleRule::Kind::advice) continue;
+    out.push_back(
+        {std::string(options->at), rule_of(relations_in(rule.formula).front(), rule.product), concat({rule.message, ": ", rule.hint})});
+  }
   for (const Property& owner : properties_of(options->product)) {
     for (const Relation& relation : relations_in(owner.needs())) {
-      std::vector<std::string_view> names = names_in(relation.needed);
-      if (names.size() < 2) continue;
-      for (const std::string_view name : names_in(relation.condition)) {
-        if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
-      }
-      if (!is_decidable(names, options->product) || relation.needed.find('%') != std::string_view::npos) continue;
-      out.push_back({std::string(options->at), rule_of(relation, options->product, names),
+      if (names_in(relation.needed).size() < 2 || relation.needed.find('%') != std::string_view::npos) continue;
+      if (!is_decidable(operands_of(relation), options->product)) continue;
+      out.push_back({std::string(options->at), rule_of(relation, options->product),
                      "the server would not start, because the options (or their defaults) do not satisfy " + std::string(relation.needed)});
     }
   }

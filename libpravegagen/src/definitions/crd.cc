@@ -100,7 +100,6 @@ void add_rule(Value& spec, std::string_view at, std::string_view rule, std::stri
 // Rules are for what is stored; an earlier version is only what may still lie in a file.
 Value version_schema(const KnownKind& known, bool is_stored, SchemaText detail) {
   Value spec = is_stored ? structural_schema(known.spec(), detail) : outline_schema(known.spec(), detail);
-  for (const CelRule& rule : server_rules(known)) add_rule(spec, rule.at, rule.rule, rule.message);
   for (const CelChange& rule : server_relation_rules(known)) add_rule(spec, rule.at, rule.rule, rule.message);
   Value::List resource_rules;
   for (const CelChange& change : server_change_rules(known)) {

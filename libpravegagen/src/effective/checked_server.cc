@@ -255,7 +255,8 @@ void report(const RunFacts& run, const Cause& cause, Severity severity, Code cod
   } else {
     if (run.overlay_config != nullptr)
       out = diagnostic_at(*run.overlay_config, severity, code, {"spec", "overlays"}, {}, std::move(out.hint));
-    const std::string author = run.overlays.size() == 1 ? "the overlay \"" + run.overlays[0] + "\"" : "an overlay";
+    const std::string author =
+        run.overlays.size() == 1 && !run.overlays[0].empty() ? "the overlay \"" + run.overlays[0] + "\"" : "an overlay";
     out.message = concat({author, " sets ", cause.subject, ": ", message});
   }
   run.diagnostics.add(std::move(out));

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "effective/server_config.h"
+#include "model/platform.h"
 #include "program/link.h"
+#include "program/render_config_read.h"
 #include "resources/resource.h"
 #include "schema/context.h"
 #include "text/diagnostic.h"
@@ -57,11 +59,15 @@ struct ServerInput {
 struct RunFacts {
   const Program& program;
   const Links& links;
+  const RunConfig& config;
+  const Platform& platform;
   Mode mode;
-  bool has_one_node;
   std::vector<std::string> overlays;
   const Document* overlay_config;  // The RenderConfig, if it lists overlays.
   Diagnostics& diagnostics;
+
+  // Operator mode renders what the operators render, so it only warns about a configuration that cannot work.
+  [[nodiscard]] Severity harm() const { return mode == Mode::hardened ? Severity::error : Severity::warning; }
 };
 
 struct CheckedServer {
@@ -80,8 +86,7 @@ struct CheckedServer {
   [[nodiscard]] Cause cause_of_volume(const DataDirectory& directory) const;
 
   [[nodiscard]] bool is_hardened() const { return run.mode == Mode::hardened; }
-  // Operator mode renders what the operators render, so it only warns about a configuration that cannot work.
-  [[nodiscard]] Severity harm() const { return is_hardened() ? Severity::error : Severity::warning; }
+  [[nodiscard]] Severity harm() const { return run.harm(); }
 };
 
 [[gnu::cold]] void report(const RunFacts& run, const Cause& cause, Severity severity, Code code, std::string message, std::string hint,

@@ -143,22 +143,6 @@ const Value* named_item(const Value& list, std::string_view name) {
   return nullptr;
 }
 
-// Finds the innermost mount that contains the path. Only the volume's name, the path in it and `read_only` are filled in.
-Volume mount_at(const Value& container, std::string_view directory) {
-  const std::string path = clean_path(directory) + "/";
-  Volume out;
-  std::size_t longest = 0;
-  for (const Value& mount : items(at(container, "volumeMounts"))) {
-    const std::string point = clean_path(mount.text_at("mountPath")) + "/";
-    if (point.size() < longest || !path.starts_with(point)) continue;
-    longest = point.size();
-    out.name = mount.text_at("name");
-    out.path = clean_path(concat({mount.text_at("subPath"), mount.text_at("subPathExpr"), "/", path.substr(longest)})).erase(0, 1);
-    out.read_only = at(mount, "readOnly") == Value(true);
-  }
-  return out;
-}
-
 }  // namespace
 
 const Setting* find_setting(const std::vector<Setting>& sorted, std::string_view name) {
@@ -233,8 +217,27 @@ std::vector<Setting> arguments_in(const Setting& variable, Splitting splitting, 
   }
 }
 
-Volume volume_at(const Value& workload, const ServerConfig& server, std::string_view path) {
-  Volume out = mount_at(*server.container, path);
+Mounts::Mounts(const Value& container) {
+  for (const Value& mount : items(at(container, "volumeMounts"))) by_path_[clean_path(mount.text_at("mountPath"))] = &mount;
+}
+
+Volume Mounts::at_path(std::string_view directory) const {
+  const std::string path = clean_path(directory);
+  Volume out;
+  for (std::string_view point = path;; point = point.substr(0, point.rfind('/'))) {
+    if (const auto found = by_path_.find(point); found != by_path_.end()) {
+      const Value& mount = *found->second;
+      out.name = mount.text_at("name");
+      out.path = clean_path(concat({mount.text_at("subPath"), mount.text_at("subPathExpr"), path.substr(point.size())})).erase(0, 1);
+      out.read_only = at(mount, "readOnly") == Value(true);
+      return out;
+    }
+    if (point.empty()) return out;
+  }
+}
+
+Volume with_source(Volume mounted, const Value& workload) {
+  Volume out = std::move(mounted);
   if (out.name.empty()) return out;
   // A volumeClaimTemplate replaces a volume of the same name.
   for (const Value& claim : items(at(workload, {"spec", "volumeClaimTemplates"}))) {
@@ -244,7 +247,7 @@ Volume volume_at(const Value& workload, const ServerConfig& server, std::string_
     if (const std::optional<Quantity> size = quantity_of(storage_request(at(claim, "spec")))) out.bytes = size->value();
     return out;
   }
-  const Value* volume = named_item(at(*server.pod, "volumes"), out.name);
+  const Value* volume = named_item(at(workload, {"spec", "template", "spec", "volumes"}), out.name);
   out.kind = volume == nullptr ? Volume::Kind::other : Volume::Kind::empty_dir;  // Kubernetes defaults a volume without a source.
   if (volume == nullptr) return out;
   for (const Member& source : members(*volume)) {
@@ -265,7 +268,7 @@ Volume volume_at(const Value& workload, const ServerConfig& server, std::string_
 }
 
 Setting mounted_file(const ServerConfig& server, std::string_view path, const FindObject& find) {
-  const Volume mount = mount_at(*server.container, path);
+  const Volume mount = Mounts(*server.container).at_path(path);
   const Value* volume = named_item(at(*server.pod, "volumes"), mount.name);
   const bool is_secret = volume != nullptr && volume->find("secret") != nullptr;
   const Value* source = volume == nullptr ? nullptr : volume->find(is_secret ? "secret" : "configMap");

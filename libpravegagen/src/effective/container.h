@@ -1,6 +1,7 @@
 // Reads a container as the kubelet and the shell do: its environment, its mounts and the words of its start script.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,8 +25,19 @@ enum class Splitting : std::uint8_t {
 // Splits the value of a variable into arguments, which inherit its origin.
 [[nodiscard]] std::vector<Setting> arguments_in(const Setting& variable, Splitting splitting, const std::vector<Setting>& environment);
 
-// Returns the storage behind an absolute path in the server's container.
-[[nodiscard]] Volume volume_at(const Value& workload, const ServerConfig& server, std::string_view path);
+// The volume mounts of a container.
+class Mounts {
+ public:
+  explicit Mounts(const Value& container);
+  // Finds the innermost mount that contains an absolute path. Only the volume's name, the path in it and `read_only` are filled in.
+  [[nodiscard]] Volume at_path(std::string_view directory) const;
+
+ private:
+  std::map<std::string, const Value*, std::less<>> by_path_;
+};
+
+// Adds the storage that is behind a mounted volume of the workload.
+[[nodiscard]] Volume with_source(Volume mounted, const Value& workload);
 
 // Returns the content of a file that is mounted from a ConfigMap or Secret. It is not `known` if the file is not available.
 [[nodiscard]] Setting mounted_file(const ServerConfig& server, std::string_view path, const FindObject& find);

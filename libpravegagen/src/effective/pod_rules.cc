@@ -20,7 +20,7 @@ std::string_view volume_problem(const CheckedServer& server, const Volume& volum
     case Volume::Kind::container: return "is not on a volume, so its data is lost when the container restarts";
     case Volume::Kind::empty_dir: return "is on a temporary volume, so its data is lost when the pod is replaced";
     case Volume::Kind::host_path:
-      return server.run.has_one_node && (must_be_shared || is_single)
+      return server.run.platform.nodes == 1 && (must_be_shared || is_single)
                  ? ""
                  : "is on a hostPath volume, so its data does not follow a pod to another node";
     case Volume::Kind::claim_template:

@@ -78,7 +78,7 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   if (auto problem = forbidden_property(property, setting.value)) {
     // An overlay that changes a port can change the Services and probes too.
     const bool may_work = property.effect == Effect::fixed && active.cause.route == Cause::Route::overlay;
-    report_property(server, active, may_work ? Severity::warning : server.harm(), Code::forbidden_property, problem->message,
+    report_property(server.run, active, may_work ? Severity::warning : server.harm(), Code::forbidden_property, problem->message,
                     std::move(problem->hint));
   }
   const auto* harmful = std::ranges::find(kHarmfulValues, property.key(), &HarmfulValue::key);
@@ -92,7 +92,7 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   const Value& probe = at(*server.config.container, {"readinessProbe", "httpGet"});
   const bool probe_works = property.key() == "httpServerTlsEnable" && (probe.is_null() || probe.text_at("scheme") == "HTTPS");
   if (!matches || admits_addresses || probe_works) return;
-  report_property(server, active, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, harmful->message,
+  report_property(server.run, active, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, harmful->message,
                   "remove this option");
 }
 
@@ -103,7 +103,7 @@ void check_http_host(const CheckedServer& server, const ActiveProperty& active) 
   const bool is_probed = !at(*server.config.container, {"readinessProbe", "httpGet"}).is_null();
   if (!is_probed && !server.is_hardened()) return;
   report_property(
-      server, active, Severity::warning, Code::risky_property,
+      server.run, active, Severity::warning, Code::risky_property,
       concat({"the HTTP server would listen only on the loopback address, but ",
               is_probed ? "the readiness probe and the drain Job connect to the pod's address, so the bookies would never become ready"
                         : "the drain Job connects to the pod's address, so a scale-down would fail"}),
@@ -115,19 +115,17 @@ void check_s3_host(const CheckedServer& server, const ActiveProperty& active) {
   if (active.cause.route == Cause::Route::field || active.setting->secret || server.config.storage.type != "S3") return;
   const Setting bucket = server.config.property_or_default("s3.bucket");
   if (const auto problem = rules::virtual_host_problem(active.setting->value, bucket.secret ? "" : bucket.value))
-    report_property(server, active, Severity::warning, Code::bad_address, problem->message, problem->hint);
+    report_property(server.run, active, Severity::warning, Code::bad_address, problem->message, problem->hint);
 }
 
-// The operators' webhooks parse these values, and the rules that mirror them report a value that is not a number.
-bool has_webhook_rule(const Setting& setting, const PropertyProblem& problem, bool is_hardened) {
+// The operators' webhooks parse these values. Returns the code with which their mirrors report a value that is not a number.
+std::optional<Code> webhook_code(const Setting& setting, const PropertyProblem& problem) {
   const std::string& name = setting.spelling;
-  const bool is_unparsed = problem.code == Code::property_type && !setting.value.empty();
-  if (name == kSegmentStorePortOption) return true;
-  if (name == "bookkeeper.write.quorum.racks.minimumCount.enable") return !setting.value.empty();
-  if (name == "pravegaservice.cache.size.max")
-    return (setting.value.empty() && !is_hardened) || (is_unparsed && !Quantity::parse(setting.value));
-  return is_unparsed &&
-         (name == "bookkeeper.ensemble.size" || name == "bookkeeper.write.quorum.size" || name == "bookkeeper.ack.quorum.size");
+  if (problem.code != Code::property_type || setting.value.empty()) return std::nullopt;
+  if (name == "pravegaservice.cache.size.max" && !Quantity::parse(setting.value)) return Code::bad_memory_size;
+  const bool is_quorum = name == "bookkeeper.ensemble.size" || name == "bookkeeper.write.quorum.size" ||
+                         name == "bookkeeper.ack.quorum.size" || name == "bookkeeper.write.quorum.racks.minimumCount.enable";
+  return is_quorum ? std::optional(Code::quorum_sizes) : std::nullopt;
 }
 
 std::optional<PropertyReason> reason_ignored(const ServerConfig& config, const Setting& setting, const Cause& cause) {
@@ -186,7 +184,8 @@ void check_overridden(const CheckedServer& server, const Setting& setting) {
     reason = {"this value has no effect: " + by,
               other ? "set the property in only one place" : "set the property in " + std::string(property_home(server.config.product))};
   }
-  report_property(server, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message, std::move(reason->hint));
+  report_property(server.run, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message,
+                  std::move(reason->hint));
 }
 
 // A default replaces some options if they are empty, which would hide the mistake.
@@ -199,13 +198,19 @@ void check_replaced_option(const CheckedServer& server, const Setting& setting) 
 
 }  // namespace
 
-void report_property(const CheckedServer& server, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
+const ActiveProperty* given_property(std::span<const ActiveProperty> properties, std::string_view key) {
+  for (const ActiveProperty& one : properties) {
+    if (one.cause && one.setting->name == key && one.setting->known && !one.setting->secret) return &one;
+  }
+  return nullptr;
+}
+
+void report_property(const RunFacts& run, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
                      std::string hint) {
   const Setting& setting = *active.setting;
   // A variable can contain several properties.
   const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
-  report(server.run, active.cause, severity, code, concat({needs_name ? setting.spelling + ": " : "", message}), std::move(hint),
-         setting.secret);
+  report(run, active.cause, severity, code, concat({needs_name ? setting.spelling + ": " : "", message}), std::move(hint), setting.secret);
 }
 
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules) {
@@ -216,14 +221,18 @@ void check_property_value(const CheckedServer& server, const ActiveProperty& act
     if (!problem) problem = PropertyProblem{Code::property_type, false, std::string(kWrongSeparator), "separate the items with commas"};
     if (!property_value_problem(rules, meant)) problem->meant = meant;
   }
-  if (!problem || has_webhook_rule(setting, *problem, server.is_hardened())) return;
+  if (!problem || setting.spelling == kSegmentStorePortOption) return;  // setting_rules.cc checks the port.
+  const std::optional<Code> code = webhook_code(setting, *problem);
+  const bool is_required = setting.name == "pravegaservice.cache.size.max" && setting.value.empty();
+  if ((code || is_required) && !server.is_hardened() && active.cause.route == Cause::Route::option) return;
+  problem->code = code.value_or(problem->code);
   if (rules.instead().starts_with("spec.config.")) {
     // The schema checks the typed field of this property, so the other routes use the schema's codes.
     if (active.cause.route == Cause::Route::field && (problem->stops || setting.value.starts_with('-'))) return;
     problem->code = problem->code == Code::property_type ? Code::wrong_type : Code::out_of_range;
   }
   if (!problem->meant.empty() && !rules.secret) problem->hint = value_hint(active.cause, setting, problem->meant);
-  report_property(server, active, problem->stops ? server.harm() : Severity::warning, problem->code,
+  report_property(server.run, active, problem->stops ? server.harm() : Severity::warning, problem->code,
                   problem->message + (problem->stops ? "; the server would not start" : ""), std::move(problem->hint));
 }
 
@@ -243,7 +252,7 @@ std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
     const bool reports_name = cause && !cause.has_checked_name();
     if (auto reason = cause ? reason_ignored(config, setting, cause) : std::nullopt) {
       if (reports_name)
-        report_property(server, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message, reason->hint);
+        report_property(server.run, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message, reason->hint);
       continue;
     }
     if (!is_read_by(property, config.component)) {

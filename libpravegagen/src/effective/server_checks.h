@@ -7,6 +7,7 @@
 #include "catalog/property_value.h"
 #include "effective/capacity.h"
 #include "effective/checked_server.h"
+#include "effective/rendered_servers.h"
 
 namespace pvg::effective {
 
@@ -26,14 +27,28 @@ struct ActiveProperty {
 [[nodiscard]] std::vector<ActiveProperty> check_properties(const CheckedServer& server);
 
 // Reports at the cause of a property, and names the property if the input line does not (property_rules.cc).
-void report_property(const CheckedServer& server, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
+void report_property(const RunFacts& run, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
                      std::string hint);
+
+// Returns the property if the user has set it to a value that can be printed, and otherwise nullptr (property_rules.cc).
+[[nodiscard]] const ActiveProperty* given_property(std::span<const ActiveProperty> properties, std::string_view key);
 
 // Reports what is wrong with the value of a property, as `rules` defines it (property_rules.cc).
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules);
 
 // Checks the relations in the catalog's column `needs` (property_relations.cc).
 void check_relations(const CheckedServer& server, std::span<const ActiveProperty> properties);
+
+// Checks catalog/simple_rules.h on the properties of all servers of one resource (property_relations.cc). `config` is one of these servers.
+void check_simple_rules(const RunFacts& run, std::span<const ActiveProperty> properties, const ServerConfig& config);
+
+// Checks the settings that must agree with the resource or the image (setting_rules.cc).
+void check_settings(const CheckedServer& server, std::span<const ActiveProperty> properties);
+
+// These check the settings that must agree with replica counts or with another resource (cluster_rules.cc). `properties` omits the servers
+// that have only generated values.
+void check_pravega_cluster(const RunFacts& run, std::size_t index, std::span<const ActiveProperty> properties, RenderedServers& servers);
+void check_bookkeeper_clusters(const RunFacts& run, RenderedServers& servers);
 
 // A relation that starts with this word states when the server reads the property, so that its value must be valid.
 inline constexpr std::string_view kTyped = "typed";

@@ -17,7 +17,6 @@
 #include "resources/pravega_image.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
-#include "rules/storage_layout.h"
 #include "text/trim.h"
 
 namespace pvg::effective {
@@ -96,6 +95,7 @@ Setting ledger_path_of(const Setting& root, const Setting& cluster, const Settin
 void add_directories(const Value& workload, std::string_view property, ServerConfig& server) {
   const std::string_view list = server.text(property);
   if (list.empty()) return;
+  const Mounts mounts(*server.container);
   const std::vector<std::string_view> paths = server.product == Product::bookkeeper ? split(list, ',') : std::vector{list};
   for (const std::string_view written : paths) {
     const std::string_view path = trim(written);
@@ -103,7 +103,7 @@ void add_directories(const Value& workload, std::string_view property, ServerCon
     // The working directory that the image defines is never on a volume.
     const bool is_resolved = path.starts_with('/') || !base.empty();
     server.directories.push_back(
-        {property, std::string(path), is_resolved ? volume_at(workload, server, concat({base, "/", path})) : Volume()});
+        {property, std::string(path), is_resolved ? with_source(mounts.at_path(concat({base, "/", path})), workload) : Volume()});
   }
 }
 
@@ -222,7 +222,8 @@ Setting ServerConfig::property_or_default(std::string_view key) const {
 
 std::string_view ServerConfig::text(std::string_view key) const {
   if (const Setting* setting = property(key)) return setting->value;
-  if (key == kStorageLayoutOption) return default_storage_layout(version);
+  // Since 0.10, the image's configuration file replaces the default of the server.
+  if (key == kStorageLayoutOption) return is_version_below(version, "0.10.0") ? kRollingStorage : "CHUNKED_STORAGE";
   if (key == "dataLogDir") return text("dataDir");
   const FoundProperty found = find_property(product, key);
   return found ? default_in_image(*found.property) : std::string_view();
@@ -235,6 +236,8 @@ double ServerConfig::amount(std::string_view key) const {
   }
   return 0;
 }
+
+std::int64_t ServerConfig::integer(std::string_view key) const { return static_cast<std::int64_t>(std::min(amount(key), 1e18)); }
 
 bool ServerConfig::is_enabled(std::string_view key) const { return property_switch(product, text(key)).value_or(false); }
 

@@ -136,10 +136,14 @@ struct ServerConfig {
   [[nodiscard]] std::string_view text(std::string_view key) const;
   // Returns a size, count or duration. A negative value counts as zero, and one that is not known or not a number as the default.
   [[nodiscard]] double amount(std::string_view key) const;
+  [[nodiscard]] std::int64_t integer(std::string_view key) const;  // The same as amount(), for a property of an integer type.
   [[nodiscard]] bool is_enabled(std::string_view key) const;
   // Returns the value of the last JVM option -Dname=value, or an empty text.
   [[nodiscard]] std::string_view system_property(std::string_view name) const;
 };
+
+inline constexpr std::string_view kStorageLayoutOption = "pravegaservice.storage.layout";
+inline constexpr std::string_view kRollingStorage = "ROLLING_STORAGE";
 
 // Parses the ZooKeeper address of a pod in this namespace.
 [[nodiscard]] Ensemble ensemble_at(Setting written, std::string_view namespace_);

@@ -2,7 +2,6 @@
 // or a user could not plan the way out of a bad configuration.
 #pragma once
 
-#include "effective/capacity.h"
 #include "effective/checked_server.h"
 #include "graph/graph.h"
 
@@ -10,8 +9,5 @@ namespace pvg::effective {
 
 // `before_overlays` is nullptr if no overlay was applied.
 void check_server_rules(const RunFacts& run, const Graph& graph, const Graph* before_overlays);
-
-// Returns the capacity of the bookies of each PravegaCluster. It has no volumes if those bookies are not in the input.
-[[nodiscard]] std::vector<Capacity> capacities(const Program& program, const Links& links, const Graph& graph);
 
 }  // namespace pvg::effective

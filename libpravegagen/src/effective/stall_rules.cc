@@ -1,6 +1,4 @@
 // Rules about settings that decide what happens when another server is slow or moves.
-#include <cmath>
-
 #include "effective/server_checks.h"
 #include "text/trim.h"
 
@@ -8,26 +6,25 @@ namespace pvg::effective {
 
 namespace {
 
-const ActiveProperty* given_property(std::span<const ActiveProperty> properties, std::string_view key) {
-  for (const ActiveProperty& one : properties) {
-    if (one.cause && one.setting->name == key && one.setting->known && !one.setting->secret) return &one;
-  }
-  return nullptr;
-}
-
 // The BookKeeper client keeps an acknowledged entry until all bookies have answered, and nothing limits the number of such entries.
 void check_ack_quorum(const CheckedServer& server, std::span<const ActiveProperty> properties) {
   constexpr std::string_view kAck = "bookkeeper.ack.quorum.size";
   constexpr std::string_view kWrite = "bookkeeper.write.quorum.size";
   if (server.config.component != Component::segment_store) return;
-  const std::int64_t ack = std::llround(server.config.amount(kAck));
-  const std::int64_t write = std::llround(server.config.amount(kWrite));
-  // An ack quorum of 1 has its own warning.
-  if (ack < 2 || ack >= write || !server.config.property_or_default(kAck).known || !server.config.property_or_default(kWrite).known) return;
+  const std::int64_t ack = server.config.integer(kAck);
+  const std::int64_t write = server.config.integer(kWrite);
+  if (!server.config.property_or_default(kAck).known || !server.config.property_or_default(kWrite).known) return;
   const ActiveProperty* given_ack = given_property(properties, kAck);
+  if (ack == 1 && given_ack != nullptr && server.run.platform.nodes != 1) {
+    report_property(server.run, *given_ack, Severity::warning, Code::quorum_sizes,
+                    "with an ack quorum of 1, a write is acknowledged when only one bookie has stored it, and is lost if that bookie fails",
+                    write >= 2 ? value_hint(given_ack->cause, *given_ack->setting, "2")
+                               : "set this option to \"2\", and set bookkeeper.ensemble.size and bookkeeper.write.quorum.size to \"3\"");
+  }
+  if (ack < 2 || ack >= write) return;
   const ActiveProperty* subject = given_ack != nullptr ? given_ack : given_property(properties, kWrite);
   if (subject == nullptr) return;
-  report_property(server, *subject, Severity::warning, Code::slow_bookie,
+  report_property(server.run, *subject, Severity::warning, Code::slow_bookie,
                   concat({"the ack quorum (", std::to_string(ack), ") is smaller than the write quorum (", std::to_string(write),
                           "), so the entries for one slow bookie queue in the segment stores and can exhaust their memory"}),
                   value_hint(subject->cause, *subject->setting, std::to_string(subject == given_ack ? write : ack)));
@@ -41,11 +38,11 @@ void check_session_timeouts(const CheckedServer& server, std::span<const ActiveP
        {"zkTimeout", "bookkeeper.zk.connect.sessionTimeout.milliseconds", "controller.zk.connect.session.timeout.milliseconds",
         "pravegaservice.zk.connect.sessionTimeout.milliseconds"}) {
     const ActiveProperty* given = given_property(properties, key);
-    const std::int64_t requested = given == nullptr ? 0 : std::llround(server.config.amount(key));
+    const std::int64_t requested = given == nullptr ? 0 : server.config.integer(key);
     const bool is_long = most > 0 && requested > most;
     if (requested <= 0 || (!is_long && requested >= least)) continue;
     report_property(
-        server, *given, Severity::warning, Code::session_timeout,
+        server.run, *given, Severity::warning, Code::session_timeout,
         concat({"ZookeeperCluster \"", zookeeper.name, "\" silently ", is_long ? "lowers" : "raises", " this session timeout to ",
                 std::to_string(is_long ? most : least), " milliseconds"}),
         concat({"set spec.config.", is_long ? "max" : "min", "SessionTimeout of the ZookeeperCluster to ", std::to_string(requested)}));

@@ -312,14 +312,13 @@ class StartScript {
     const Value::List& command = items(at(*server_.container, "command"));
     if (command.size() != 3 || !command[2].is_string() || command[2].string().find("BK_minorCompactionInterval=") == std::string::npos)
       return;
-    const auto number = [&](std::string_view key) { return static_cast<std::int64_t>(std::min(server_.amount(key), 1e18)); };
     const auto raise = [&](std::string_view key, std::int64_t generated, std::int64_t value) {
       const auto property = std::ranges::find(server_.properties, key, &Setting::name);
       if (property != server_.properties.end() && property->value == std::to_string(generated)) property->value = std::to_string(value);
     };
-    const std::int64_t gc = number("gcWaitTime");
+    const std::int64_t gc = server_.integer("gcWaitTime");
     raise("minorCompactionInterval", compaction::kMinorSeconds, compaction::minor_interval(gc));
-    raise("majorCompactionInterval", compaction::kMajorSeconds, compaction::major_interval(gc, number("minorCompactionInterval")));
+    raise("majorCompactionInterval", compaction::kMajorSeconds, compaction::major_interval(gc, server_.integer("minorCompactionInterval")));
   }
 
   void put_zookeeper_option(const Setting& option) {

@@ -18,7 +18,7 @@ void require_value(const CheckedServer& server, std::span<const ActiveProperty> 
     return std::ranges::find_if(properties, [&](const ActiveProperty& one) { return one.cause && one.setting->name == name; });
   };
   if (const auto own = given(key); own != properties.end()) {
-    report_property(server, *own, Severity::warning, Code::storage_limit, message, value_hint(own->cause, *own->setting, value));
+    report_property(server.run, *own, Severity::warning, Code::storage_limit, message, value_hint(own->cause, *own->setting, value));
     return;
   }
   const auto type = given(storage_limits::kType);

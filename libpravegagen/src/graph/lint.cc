@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "graph/images.h"
 #include "resources/object_names.h"
 #include "resources/zookeeper_image.h"
@@ -239,14 +240,16 @@ class Linter {
 
   // By the ends of the names that secrets go by, in variables and in Java properties.
   void check_config() {
-    constexpr std::array<std::string_view, 5> kEndings = {"SIGNING_KEY", "PASSWORD", "signingKey.basis", "auth.token", "SECRET_KEY"};
-    for (const Member& entry : members(at(*object_, "data"))) {
-      if (!entry.value.is_string() || entry.value.string().empty()) continue;
-      for (const std::string_view ending : kEndings) {
-        const bool in_name = std::string_view(entry.key).ends_with(ending);
-        const bool in_options = entry.value.string().find(std::string(ending) + "=") != std::string::npos;
-        if (in_name || in_options)
-          add("L13", "data[\"" + entry.key + "\"]", "the ConfigMap stores a secret value (" + std::string(ending) + ") in plain text");
+    const Value& data = at(*object_, "data");
+    for (const Member& entry : members(data)) {
+      if (!entry.value.is_string() || entry.value.empty()) continue;
+      std::vector<SecretInText> secrets = find_secrets(entry.value.string(), TextKind::value);
+      if (entry.key != "passwd" && is_secret_member(data, entry.key)) secrets = {{entry.key, entry.value.string()}};
+      for (const SecretInText& secret : secrets) {
+        // An address is secret only if it contains credentials, and a reference to a variable is not the secret itself.
+        const bool is_plain_address = lower_case(secret.name).ends_with("uri") && find_secrets(secret.value, TextKind::value).empty();
+        if (is_plain_address || secret.value.find('$') != std::string_view::npos) continue;
+        add("L13", "data[\"" + entry.key + "\"]", "the ConfigMap stores a secret value (" + std::string(secret.name) + ") in plain text");
       }
     }
   }

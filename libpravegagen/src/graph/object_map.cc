@@ -1,5 +1,6 @@
 #include "graph/object_map.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
@@ -72,24 +73,43 @@ std::string place_text(const ObjectPlace& place) {
   return path.text();
 }
 
+std::string place_pointer(const ObjectPlace& place) {
+  std::string out;
+  out.reserve(48);
+  for (const std::string& key : place) {
+    const std::size_t slash = key.find('/');  // Only "NAMESPACE/NAME" needs an escape.
+    out.append("/").append(key, 0, slash);
+    if (slash != std::string::npos) out.append("~1").append(key, slash + 1);
+  }
+  return out;
+}
+
 std::vector<ObjectPlace> object_places(const Graph& graph) {
   const Clusters clusters(graph);
   std::vector<ObjectPlace> places;
-  std::map<ObjectPlace, int> counts;
+  places.reserve(graph.nodes.size());
+  std::vector<std::pair<const Node*, ObjectPlace*>> sorted;
+  sorted.reserve(graph.nodes.size());
   for (const Node& node : graph.nodes) {
-    ObjectPlace place;
-    if (std::string name = clusters.name_of(*node.origin); !name.empty()) place = {std::string(kClusters), std::move(name)};
+    ObjectPlace& place = places.emplace_back();
+    std::string name = clusters.name_of(*node.origin);
+    place.reserve(name.empty() ? 2 : 4);
+    if (!name.empty()) place.insert(place.end(), {std::string(kClusters), std::move(name)});
     place.emplace_back(component_text(node.component));
     place.push_back(key_of(node));
-    ++counts[place];
-    places.push_back(std::move(place));
+    sorted.emplace_back(&node, &place);
   }
-  for (auto each = places.begin(); const Node& node : graph.nodes) {
-    ObjectPlace& place = *each++;
-    // Only the sets of a rack-aware cluster are several for another reason, and of these there are two at least.
-    if (!is_per_pod(node) && counts.at(place) == 1) continue;
-    place.back() += 's';
-    place.push_back(kube::metadata(node.object).name);
+  std::ranges::sort(sorted, [](const auto& a, const auto& b) {
+    return a.first->component != b.first->component ? a.first->component < b.first->component : *a.second < *b.second;
+  });
+  // The objects of each pod have the plural key even if there is only one pod.
+  for (auto first = sorted.begin(); first != sorted.end();) {
+    const auto last = std::find_if(first + 1, sorted.end(), [&](const auto& other) { return *other.second != *first->second; });
+    for (const bool are_several = last - first > 1; first != last; ++first) {
+      if (!are_several && !is_per_pod(*first->first)) continue;
+      first->second->back() += 's';
+      first->second->push_back(kube::metadata(first->first->object).name);
+    }
   }
   return places;
 }

@@ -20,6 +20,9 @@ using ObjectPlace = std::vector<std::string>;
 // "clusters.a.controller.deployment", as messages write paths.
 [[nodiscard]] std::string place_text(const ObjectPlace& place);
 
+// Returns the place as a JSON Pointer (RFC 6901).
+[[nodiscard]] std::string place_pointer(const ObjectPlace& place);
+
 // Of each node, in the order of the graph. No two are the same.
 [[nodiscard]] std::vector<ObjectPlace> object_places(const Graph& graph);
 

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "graph/references.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -28,7 +29,6 @@ struct ObjectRef {
   [[nodiscard]] std::string api_path(std::string_view in_namespace) const;
 };
 
-[[nodiscard]] inline bool is_cluster_scoped(std::string_view kind) { return kind == "PersistentVolume" || kind.starts_with("Cluster"); }
 [[nodiscard]] ObjectRef reference_of(const Value& object);
 // Returns the labels in the form "a=b,c=d".
 [[nodiscard]] std::string selector_text(const Value& labels);

@@ -73,10 +73,8 @@ bool may_be_stuck(const ServerPod& pod, const LiveState& live) {
 }
 
 // A bookie that cannot be made read-only stops with new ledgers, whose other replicas can be on the next departing bookies.
-std::int64_t needed_bookies(const ServerPod& pod, std::int64_t remaining, const LiveState& live) {
-  if (runs_apache_image(pod.set) || may_be_stuck(pod, live)) return remaining;
-  while (remaining < pod.ordinal && !is_retired({pod.set, remaining}, live)) ++remaining;
-  return remaining;
+std::int64_t needed_bookies(const ServerPod& pod, std::int64_t remaining, std::int64_t first_retired, const LiveState& live) {
+  return runs_apache_image(pod.set) || may_be_stuck(pod, live) ? remaining : std::min(first_retired, pod.ordinal);
 }
 
 void drain_and_stop(const ServerPod& pod, std::vector<ReadyPods> remaining, const LiveState& live, std::vector<Action>& actions) {
@@ -93,7 +91,7 @@ void drain_and_stop(const ServerPod& pod, std::vector<ReadyPods> remaining, cons
   actions.back().preconditions.drained_pod = {pod.name(), job.name};
 }
 
-Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const LiveState& live) {
+Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, std::int64_t first_retired, const LiveState& live) {
   const bool has_pod = pod.ordinal < removal.pods;
   Stage stage;
   stage.title =
@@ -103,7 +101,7 @@ Stage removal_stage(const BookieRemoval& removal, const ServerPod& pod, const Li
   stage.notes.emplace_back(kClosesLedgersNote);
   std::vector<Action>& actions = stage.actions;
   std::vector<ReadyPods> remaining = removal.peers;
-  if (has_pod) remaining.push_back({pod.set.name, needed_bookies(pod, removal.to, live), true});
+  if (has_pod) remaining.push_back({pod.set.name, needed_bookies(pod, removal.to, first_retired, live), true});
   std::erase_if(remaining, [](const ReadyPods& pods) { return pods.replicas == 0; });
   for (const ReadyPods& pods : remaining) {
     actions.push_back(steps::none_missing(pod.set.namespace_, pods));
@@ -220,12 +218,14 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
       "The data on these PVCs has been re-replicated. The PVCs are deleted because a new bookie cannot join the cluster with these old "
       "volumes.");
   await_replication(set, last.actions);
+  std::int64_t first_retired = removal.to;
+  while (first_retired < removal.from && !is_retired({set, first_retired}, live)) ++first_retired;
   for (std::int64_t ordinal = removal.from - 1; ordinal >= removal.to; --ordinal) {
     const ServerPod pod{set, ordinal};
     const bool has_pod = ordinal < removal.pods;
     const bool is_copied = is_retired(pod, live) || has_copied_all(pod, live);
     if (!has_pod && !is_copied && live_claims(pod, live).empty()) continue;
-    if (has_pod || !is_copied || pod.live_pod(live) != nullptr) stages.stages.push_back(removal_stage(removal, pod, live));
+    if (has_pod || !is_copied || pod.live_pod(live) != nullptr) stages.stages.push_back(removal_stage(removal, pod, first_retired, live));
     retire(pod, has_pod, live, last.actions);
   }
   if (removal.settled) {

@@ -7,14 +7,11 @@
 #include <vector>
 
 #include "compare/object_difference.h"
+#include "graph/references.h"
 
 namespace pvg {
 
-// Identifies the target of a reference. The namespace is ignored for cluster-scoped kinds.
-[[nodiscard]] std::string reference_key(std::string_view kind, std::string_view namespace_, std::string_view name);
-
-// Calls `visit` with the reference_key of each object that `user` references. A Service is also referenced by a HOST:PORT address in a
-// ConfigMap, an environment variable or a command.
+// Calls `visit` with the reference_key of each object that `user` references.
 void for_each_reference(const ComparedObject& user, const std::function<void(const std::string&)>& visit);
 
 struct KeptObject {

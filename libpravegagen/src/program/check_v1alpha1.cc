@@ -143,4 +143,24 @@ void check_conversion(const ClusterSpec& spec, bool live, DecodeContext& context
   if (live) check_live(context);
 }
 
+bool exists_in_v1beta1(const FieldPath& path) {
+  const Table* table = &table_of<PravegaClusterSpec>();
+  const std::vector<PathPart>& parts = path.parts();
+  for (const char* renamed : {"bookkeeperUri", "jvmOptions", "longtermStorage"}) {
+    if (!parts.empty() && parts.back() == PathPart(renamed)) return false;
+  }
+  for (std::size_t i = 1; i < parts.size(); ++i) {
+    const std::string* name = std::get_if<std::string>(&parts[i]);
+    if (name == nullptr) continue;
+    if (i == 1 && *name == "bookkeeper") {
+      table = &table_of<BookkeeperClusterSpec>();
+      continue;
+    }
+    const Field* field = table == nullptr ? nullptr : table->find(*name == "tier2" ? "longtermStorage" : *name);
+    if (field == nullptr) return false;
+    table = field->table == nullptr ? nullptr : &field->table();
+  }
+  return parts.size() > 1 && parts.front() == PathPart("spec");
+}
+
 }  // namespace pvg::v1alpha1

@@ -66,4 +66,8 @@ struct Conversion {
 // What the conversion cannot carry over, or carries over to something else, at its place.
 void check_conversion(const ClusterSpec& spec, bool live, DecodeContext& context);
 
+// Whether the converted PravegaCluster or BookkeeperCluster has a field at the place that corresponds to this path, and
+// v1alpha1 has no equivalent under another name.
+[[nodiscard]] bool exists_in_v1beta1(const FieldPath& path);
+
 }  // namespace pvg::v1alpha1

@@ -247,7 +247,16 @@ void Sorter::read_resource(const KnownKind& known, std::vector<Resource<Spec>>& 
 void Sorter::read_first_pravega(DecodeContext& context) {
   const std::size_t first_diagnostic = diagnostics_.all().size();
   v1alpha1::ClusterSpec spec;
-  decode_body(spec, context);
+  Diagnostics found;
+  DecodeContext own(context.document(), sources_[context.document().source], mode_, context.unknown_fields(), found,
+                    context.server_minor());
+  decode_body(spec, own);
+  for (Diagnostic problem : found.all()) {
+    if (problem.code == Code::unknown_field && v1alpha1::exists_in_v1beta1(problem.path)) {
+      problem.hint = "this field exists only in v1beta1; remove it, run `pravegagen convert`, and add it to the result";
+    }
+    diagnostics_.add(std::move(problem));
+  }
   v1alpha1::check_conversion(spec, is_live(decode_metadata(context), context.document()), context);
   v1alpha1::Conversion made = v1alpha1::convert(spec, context.document(), mode_);
   if (made.config_map) {

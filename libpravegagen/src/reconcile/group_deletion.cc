@@ -30,8 +30,9 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
   collect_inputs(pass);
   CompileOptions options;
   options.runs = true;
-  Run run = read(pass.sources, options, pass.diagnostics);
-  if (!compile_despite_rules(pass.sources, options, run, pass.diagnostics)) return invalid_step(pass);
+  const Compilation compilation{pass.sources, options, pass.diagnostics};
+  Run run;
+  if (!compile_despite_rules(decode(parse(compilation), compilation), compilation, run)) return invalid_step(pass);
   const std::vector<ComparedObject> rendered = compared_objects(run.graph);
   Snapshot snapshot;
   pass.space.answers.read_for(rendered, snapshot);

@@ -98,8 +98,9 @@ NextStep repair_invalid_group(GroupPass& pass) {
   if (std::ranges::none_of(pass.group, has_record)) return out;
   const CompileOptions options;
   Diagnostics reported;
-  Run run = read(pass.sources, options, reported);
-  if (!compile_despite_rules(pass.sources, options, run, reported)) return out;
+  const Compilation compilation{pass.sources, options, reported};
+  Run run;
+  if (!compile_despite_rules(decode(parse(compilation), compilation), compilation, run)) return out;
   std::vector<ComparedObject> rendered = compared_objects(run.graph);
   Snapshot snapshot;
   pass.space.answers.read_for(rendered, snapshot);
@@ -191,7 +192,7 @@ NextStep update_group(GroupPass& pass) {
   }
   collect_inputs(pass);
   CompileOptions options;
-  const Run run = compiled(pass.sources, options, pass.diagnostics);
+  const Run run = compile({pass.sources, options, pass.diagnostics});
   if (pass.diagnostics.has_errors()) return repair_invalid_group(pass);
   if (autoscales_bookies(run)) {
     Value::List writes = missing_count_writes(pass, value_or_empty(run.platform.bookie_scaler).min.value_or(1));

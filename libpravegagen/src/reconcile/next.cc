@@ -212,14 +212,11 @@ class Stepper {
 };
 
 // A status that pravegagen computed does not show that an upstream operator runs the cluster.
-Run compiled_for_next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options,
-                      Diagnostics& diagnostics) {
-  Run run = read(sources, options, diagnostics, 0, input_count);
-  for_each_resource(run.program,
+Run compile_for_next(const Compilation& compilation, std::size_t input_count) {
+  DecodedInput input = decode(parse(compilation, 0, input_count), compilation);
+  for_each_resource(input.program,
                     [](auto& resource) { resource.live = resource.live && !reconcile::has_our_status(resource.document->root); });
-  complete(sources, options, run, diagnostics);
-  if (is_readable(diagnostics)) compile(run, diagnostics);
-  return run;
+  return compile(std::move(input), compilation);
 }
 
 Value::List resource_statuses(const Run& run, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {
@@ -241,7 +238,7 @@ NextStep next_step(NextInput input, Diagnostics& diagnostics) { return Stepper(s
 
 CompileResult next(const std::vector<Source>& sources, std::size_t input_count, const CompileOptions& options, std::string_view now) {
   CompileResult result;
-  const Run run = compiled_for_next(sources, input_count, options, result.diagnostics);
+  const Run run = compile_for_next({sources, options, result.diagnostics}, input_count);
   reconcile::Answers answers(sources, input_count, result.diagnostics);
   reconcile::Snapshot snapshot;
   std::vector<ComparedObject> rendered;
@@ -263,7 +260,7 @@ CompileResult next(const std::vector<Source>& sources, std::size_t input_count, 
                      result.diagnostics);
     if (step.state != State::read) statuses = resource_statuses(run, step, snapshot.objects, now);
   }
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   Value out = step_value(std::move(step));
   if (!statuses.empty()) out.set("statuses", std::move(statuses));
   result.output = compact_json(out) + "\n";

@@ -31,7 +31,8 @@ void read_config(const std::vector<Source>& sources, std::size_t input_count, co
     if (!is_render_config(document.root)) continue;
     for (const Member& field : members(at(document.root, "spec"))) space.config.set(field.key, field.value);
   }
-  for (const std::string_view decided_by_operator : {"for", "namespace", "ownerReferences"}) space.config.erase(decided_by_operator);
+  for (const std::string_view decided_by_operator : {"for", "namespace", "owner", "ownerReferences"})
+    space.config.erase(decided_by_operator);
   if (names.size() > 1) space.config_problem = "The namespace has several RenderConfigs (" + join(names, ", ") + "). Merge them into one";
 }
 
@@ -97,7 +98,7 @@ CompileResult reconcile_namespace(const std::vector<Source>& sources, std::size_
                                   std::string_view now) {
   CompileResult result;
   result.output = compact_json(reconcile::namespace_steps(sources, input_count, options.default_namespace, now, result.diagnostics)) + "\n";
-  conclude(options, result.diagnostics);
+  finalize_diagnostics(options, result.diagnostics);
   return result;
 }
 

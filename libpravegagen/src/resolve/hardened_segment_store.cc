@@ -5,7 +5,6 @@
 #include "model/autoscaling.h"
 #include "model/checksum.h"
 #include "model/java_options.h"
-#include "model/ledgers.h"
 #include "model/placement.h"
 #include "model/scripts.h"
 #include "program/address.h"
@@ -184,7 +183,6 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
     options_of_server.emplace("pravegaservice.rest.listener.host", "0.0.0.0");
     model.rest_port = kSegmentStoreRestPort;
   }
-  model.ledgers = ledgers_of(options_of_server);
   model.config = {names::segment_store_config(resource.name), workload.labels.object,
                   segment_store_data(resource, links, plan, jvm, std::move(options_of_server))};
   resolve_long_term_storage(resource, platform, model);

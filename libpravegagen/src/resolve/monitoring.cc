@@ -9,6 +9,7 @@
 #include "resolve/hardened.h"
 #include "resolve/monitoring_facts.h"
 #include "resolve/monitoring_tables.h"
+#include "resolve/resolve.h"
 #include "resources/object_names.h"
 
 namespace pvg {
@@ -87,8 +88,8 @@ std::string title_of(std::string_view what, std::string_view cluster, std::strin
 // Everything that is made for one run, in the order of its resources.
 class Resolver {
  public:
-  Resolver(const Program& program, const Links& links, const Platform& platform, const Model& model)
-      : program_(program), links_(links), platform_(platform), model_(model) {
+  Resolver(const Program& program, const Links& links, const Platform& platform, const Model& model, const DeploymentSettings& settings)
+      : program_(program), links_(links), platform_(platform), model_(model), settings_(settings) {
     for (const BookieModel& set : model.bookkeeper) sets_[set.workload.origin].push_back(&set);
   }
 
@@ -113,7 +114,14 @@ class Resolver {
     }
   }
 
+  [[nodiscard]] Facts zookeeper_facts(std::size_t i) const { return monitoring::facts_of(model_.zookeeper[i], settings_.zookeeper[i]); }
   [[nodiscard]] Facts bookie_facts(std::size_t index) const;
+  [[nodiscard]] Facts store_facts(std::size_t i) const {
+    return monitoring::facts_of(model_.pravega[i].segment_store, program_.pravega[i].name, settings_.segment_stores[i]);
+  }
+  [[nodiscard]] Facts controller_facts(std::size_t i) const {
+    return monitoring::facts_of(model_.pravega[i].controller, program_.pravega[i].name, settings_.controllers[i]);
+  }
   [[nodiscard]] const std::vector<const BookieModel*>& sets_of(const BookkeeperResource& resource) const {
     return sets_.at(resource.document);
   }
@@ -128,6 +136,7 @@ class Resolver {
   const Links& links_;
   const Platform& platform_;
   const Model& model_;
+  const DeploymentSettings& settings_;
   std::map<const Document*, std::vector<const BookieModel*>> sets_;  // by the resources of the bookies
   MonitoringModel out_;
   std::set<const void*> shown_;  // the resources that have a dashboard already
@@ -137,43 +146,40 @@ Facts Resolver::bookie_facts(std::size_t index) const {
   const BookkeeperResource& resource = program_.bookkeeper[index];
   const PravegaResource* writer = links_.bookkeeper[index].pravega;
   return monitoring::facts_of(
-      sets_of(resource), resource.name,
-      writer == nullptr ? nullptr : &model_.pravega[static_cast<std::size_t>(writer - program_.pravega.data())].segment_store);
+      sets_of(resource), resource.name, settings_.bookies[index],
+      writer == nullptr ? nullptr : &settings_.segment_stores[static_cast<std::size_t>(writer - program_.pravega.data())].ledgers);
 }
 
 void Resolver::add_pod_monitors() {
   for (const ZookeeperModel& zookeeper : model_.zookeeper) {
     out_.pod_monitors.push_back(pod_monitor(Monitored::zookeeper, zookeeper.workload, zookeeper.workload.name, "metrics", "/metrics"));
   }
-  for (const BookkeeperResource& resource : program_.bookkeeper) {
+  for (std::size_t i = 0; i < program_.bookkeeper.size(); ++i) {
+    const BookkeeperResource& resource = program_.bookkeeper[i];
     const BookieModel& set = *sets_of(resource).front();
-    if (!monitoring::is_scraped(set)) continue;
+    if (!settings_.bookies[i].exports_prometheus) continue;
     // The label that tells a set of a zone from the others is not in what they have in common.
     out_.pod_monitors.push_back(pod_monitor(Monitored::bookie, set.workload, names::bookie(resource.name), "http", "/metrics"));
     out_.pod_monitors.back().names_no_format = true;
   }
-  for (const PravegaModel& pravega : model_.pravega) {
-    if (monitoring::is_scraped(pravega.segment_store)) {
-      const SegmentStoreModel& store = pravega.segment_store;
-      out_.pod_monitors.push_back(
-          pod_monitor(Monitored::segment_store, store.workload, store.workload.name, names::kRestPort, "/prometheus"));
-      out_.pod_monitors.back().tls = monitoring::property(store.config, "pravegaservice.security.tls.enable") == "true";
-    }
-    if (monitoring::is_scraped(pravega.controller)) {
-      const ControllerModel& controller = pravega.controller;
-      out_.pod_monitors.push_back(
-          pod_monitor(Monitored::controller, controller.workload, controller.workload.name, names::kRestPort, "/prometheus"));
-      out_.pod_monitors.back().tls = monitoring::property(controller.config, "controller.security.tls.enable") == "true";
-    }
+  const auto add = [&](Monitored component, const WorkloadModel& workload, const EffectiveSettings& settings) {
+    out_.pod_monitors.push_back(pod_monitor(component, workload, workload.name, names::kRestPort, "/prometheus"));
+    out_.pod_monitors.back().tls = settings.has_tls;
+  };
+  for (std::size_t i = 0; i < model_.pravega.size(); ++i) {
+    const PravegaModel& pravega = model_.pravega[i];
+    if (pravega.segment_store.rest_port) add(Monitored::segment_store, pravega.segment_store.workload, settings_.segment_stores[i]);
+    if (settings_.controllers[i].exports_prometheus) add(Monitored::controller, pravega.controller.workload, settings_.controllers[i]);
   }
 }
 
 void Resolver::add_all_alerts() {
-  for (const ZookeeperModel& zookeeper : model_.zookeeper) {
+  for (std::size_t i = 0; i < model_.zookeeper.size(); ++i) {
+    const ZookeeperModel& zookeeper = model_.zookeeper[i];
     const std::string& cluster = zookeeper.cluster;
     out_.alerts.push_back(
         {object(Monitored::zookeeper, zookeeper.workload, names::zookeeper_alerts(cluster), labels(App::zookeeper, cluster)),
-         {alert_group("zookeeper", monitoring::zookeeper_alerts(), monitoring::facts_of(zookeeper))}});
+         {alert_group("zookeeper", monitoring::zookeeper_alerts(), zookeeper_facts(i))}});
   }
   for (std::size_t i = 0; i < program_.bookkeeper.size(); ++i) {
     const std::string& cluster = program_.bookkeeper[i].name;
@@ -186,8 +192,8 @@ void Resolver::add_all_alerts() {
     const PravegaModel& pravega = model_.pravega[i];
     out_.alerts.push_back(
         {object(Monitored::pravega, pravega.controller.workload, names::pravega_alerts(cluster), labels(App::pravega, cluster)),
-         {alert_group("segment-store", monitoring::segment_store_alerts(), monitoring::facts_of(pravega.segment_store, cluster)),
-          alert_group("controller", monitoring::controller_alerts(), monitoring::facts_of(pravega.controller, cluster))}});
+         {alert_group("segment-store", monitoring::segment_store_alerts(), store_facts(i)),
+          alert_group("controller", monitoring::controller_alerts(), controller_facts(i))}});
   }
 }
 
@@ -204,8 +210,8 @@ DashboardModel Resolver::dashboard(MonitoringObject object, std::string title) c
 void Resolver::add_zookeeper_row(const ZookeeperResource* resource, DashboardModel& to) {
   if (resource == nullptr) return;
   shown_.insert(resource);
-  const ZookeeperModel& zookeeper = model_.zookeeper[static_cast<std::size_t>(resource - program_.zookeeper.data())];
-  to.rows.push_back(panel_row("ZooKeeper", monitoring::zookeeper_panels(), monitoring::facts_of(zookeeper)));
+  const auto index = static_cast<std::size_t>(resource - program_.zookeeper.data());
+  to.rows.push_back(panel_row("ZooKeeper", monitoring::zookeeper_panels(), zookeeper_facts(index)));
 }
 
 void Resolver::add_bookie_row(const BookkeeperResource* resource, DashboardModel& to) {
@@ -224,9 +230,8 @@ void Resolver::add_dashboards() {
     const WorkloadModel& workload = pravega.controller.workload;
     DashboardModel made = dashboard(object(Monitored::pravega, workload, names::pravega_dashboard(cluster), labels(App::pravega, cluster)),
                                     title_of("Pravega", cluster, workload.namespace_));
-    made.rows.push_back(
-        panel_row("Segment stores", monitoring::segment_store_panels(), monitoring::facts_of(pravega.segment_store, cluster)));
-    made.rows.push_back(panel_row("Controllers", monitoring::controller_panels(), monitoring::facts_of(pravega.controller, cluster)));
+    made.rows.push_back(panel_row("Segment stores", monitoring::segment_store_panels(), store_facts(i)));
+    made.rows.push_back(panel_row("Controllers", monitoring::controller_panels(), controller_facts(i)));
     add_bookie_row(links_.pravega[i].bookkeeper, made);
     add_zookeeper_row(links_.pravega[i].zookeeper, made);
     out_.dashboards.push_back(std::move(made));
@@ -255,8 +260,9 @@ void Resolver::add_dashboards() {
 
 }  // namespace
 
-MonitoringModel resolve_monitoring(const Program& program, const Links& links, const Platform& platform, const Model& model) {
-  return Resolver(program, links, platform, model).resolve();
+MonitoringModel resolve_monitoring(const Program& program, const Links& links, const Platform& platform, const Model& model,
+                                   const DeploymentSettings& settings) {
+  return Resolver(program, links, platform, model, settings).resolve();
 }
 
 }  // namespace pvg

@@ -1,6 +1,5 @@
 #include "model/java_options.h"
 #include "model/labels.h"
-#include "model/ledgers.h"
 #include "model/probe_commands.h"
 #include "resolve/operator_pravega.h"
 #include "resolve/pod_parts.h"
@@ -191,7 +190,6 @@ SegmentStoreModel resolve_segment_store(const PravegaResource& resource) {
   // A Service of this name does not exist: the operator's constant, which a live StatefulSet cannot change.
   model.stateful_set_service = "pravega-segmentstore";
   model.headless_service = names::segment_store_headless(resource.name, value_or_empty(pravega.segment_store_headless_svc_name_suffix));
-  model.ledgers = ledgers_of(value_or_empty(pravega.options));
   model.config = {names::segment_store_config(resource.name), workload.labels.object, segment_store_data(resource)};
   model.env_from = env_from(pravega, model.config.name);
   model.external_services = external_services(spec, workload, model.port);

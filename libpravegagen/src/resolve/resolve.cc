@@ -85,7 +85,6 @@ Model resolve_hardened(const Program& program, const Links& links, const Platfor
   list_disposable_volumes(model);
   hardened::size_init_containers(model);
   if (platform.network_policies) resolve_network(program, links, platform, model);
-  model.monitoring = resolve_monitoring(program, links, platform, model);
   return model;
 }
 

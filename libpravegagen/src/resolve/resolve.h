@@ -12,6 +12,10 @@ namespace pvg {
 
 [[nodiscard]] Model resolve(const Program& program, const Links& links, const Platform& platform, Mode mode);
 
+// Alerts contain the servers' effective settings, so they are resolved after the servers' objects are built.
+[[nodiscard]] MonitoringModel resolve_monitoring(const Program& program, const Links& links, const Platform& platform, const Model& model,
+                                                 const DeploymentSettings& settings);
+
 // As the operators decide.
 [[nodiscard]] PravegaModel resolve_pravega(const PravegaResource& resource);
 [[nodiscard]] BookieModel resolve_bookkeeper(const BookkeeperResource& resource);

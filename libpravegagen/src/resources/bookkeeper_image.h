@@ -15,4 +15,7 @@ inline constexpr std::string_view kMaintainedBookkeeper = "4.17.3";
 [[nodiscard]] bool is_apache_bookkeeper(std::string_view repository, std::string_view tag);
 [[nodiscard]] bool is_apache_bookkeeper(const BookkeeperClusterSpec& spec);
 
+inline constexpr std::string_view kNoCodahale =
+    "the apache/bookkeeper image does not contain the Codahale metrics provider, which Graphite needs, so the bookies would not start";
+
 }  // namespace pvg

@@ -13,6 +13,13 @@ inline constexpr std::size_t kDocuments = 10'000;
 // Far above any cluster, and what is made for each replica still fits into memory and into an API server.
 inline constexpr std::int64_t kReplicas = 10'000;
 
+// The totals of one input. With them, every command needs less than 1 GiB.
+inline constexpr std::int64_t kRepeatedObjects = 50'000;  // The Services of single segment stores, and the StatefulSets of zones.
+inline constexpr std::int64_t kClaims = 200'000;
+
+// The ledger, journal and index directories of one bookie.
+inline constexpr std::int64_t kDirectories = 500;
+
 // ZooKeeper's server ids, which the operator counts from 1, are a byte.
 inline constexpr std::int64_t kZookeeperServers = 255;
 

@@ -106,6 +106,13 @@ struct LintConfig {
   std::optional<std::vector<LintWaiver>> waivers;
 };
 
+struct OwnerConfig {
+  std::optional<std::string> api_version;
+  std::optional<std::string> kind;
+  std::optional<std::string> name;
+  std::optional<std::string> uid;
+};
+
 struct RenderConfigSpec {
   std::optional<std::string> mode;
   std::optional<std::string> kubernetes_version;
@@ -115,6 +122,7 @@ struct RenderConfigSpec {
   std::optional<TextMap> common_labels;
   std::optional<TextMap> common_annotations;
   std::optional<bool> owner_references;
+  std::optional<OwnerConfig> owner;
   std::optional<std::int32_t> nodes;
   std::optional<TextList> zones;
   std::optional<std::int32_t> min_domains;
@@ -166,6 +174,8 @@ template <>
 const Table& table_of<LintWaiver>();
 template <>
 const Table& table_of<LintConfig>();
+template <>
+const Table& table_of<OwnerConfig>();
 template <>
 const Table& table_of<RenderConfigSpec>();
 

@@ -139,6 +139,18 @@ const Table& table_of<IssuerReference>() {
 }
 
 template <>
+const Table& table_of<OwnerConfig>() {
+  static constexpr Field kFields[] = {
+      field<&OwnerConfig::api_version>("apiVersion", {.doc = "API version of the owner, such as example.com/v1.", .required = true}),
+      field<&OwnerConfig::kind>("kind", {.doc = "Kind of the owner.", .required = true}),
+      field<&OwnerConfig::name>("name", {.doc = "Name of the owner.", .required = true}),
+      field<&OwnerConfig::uid>("uid", {.doc = "The `metadata.uid` of the live owner.", .required = true}),
+  };
+  static constexpr Table kTable{"Owner", kFields, "Reference to the resource that owns the generated objects."};
+  return kTable;
+}
+
+template <>
 const Table& table_of<SecretReference>() {
   static constexpr Field kFields[] = {
       field<&SecretReference::secret_name>(
@@ -298,6 +310,11 @@ const Table& table_of<RenderConfigSpec>() {
                                      "PersistentVolumeClaims and cluster-scoped objects never get an owner.\n"
                                      "Ignored in operator mode.",
                               .hardened_default = "false"}),
+      field<&RenderConfigSpec::owner>(
+          "owner", {.doc = "A resource of any kind that owns the generated objects, such as the custom resource of your own operator. It "
+                           "must be in their namespace, or cluster-scoped. Deleting it deletes the objects. PersistentVolumeClaims and "
+                           "cluster-scoped objects never get an owner.\n"
+                           "Ignored in operator mode."}),
       field<&RenderConfigSpec::nodes>(
           "nodes",
           {.doc = "Number of nodes that can run the pods. If the bookies or ZooKeeper servers outnumber the nodes, their default "

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "catalog/properties.h"
+#include "catalog/property_value.h"
 #include "catalog/shell_text.h"
 #include "text/trim.h"
 
@@ -31,9 +32,7 @@ bool is_inline_secret(std::string_view name, std::string_view value) {
   return !value.empty() && find_variable(value) == std::string_view::npos && is_secret_property(Product::pravega, name);
 }
 
-bool is_true(std::optional<std::string_view> value) {
-  return value && (equal_ignoring_case(*value, "true") || equal_ignoring_case(*value, "yes") || *value == "1");
-}
+bool is_true(std::optional<std::string_view> value) { return value && property_switch(Product::pravega, *value).value_or(false); }
 
 Named ledger_path_option(const PravegaSpec& pravega) {
   return named(value_or_empty(pravega.options), "bookkeeper.ledger.path", "bookkeeper.bkLedgerPath");

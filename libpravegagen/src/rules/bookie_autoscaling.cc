@@ -5,7 +5,6 @@
 
 #include "resources/bookkeeper_image.h"
 #include "resources/spec_access.h"
-#include "rules/links.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
@@ -63,27 +62,13 @@ struct BookieScalerRules {
              "set its spec.autoRecovery to true, or remove this field");
     }
   }
-
-  void check_writers(const PravegaResource& pravega) const {
-    const std::int64_t ensemble = bookie_ensemble_size(pravega);
-    if (min <= ensemble) {
-      report(
-          Severity::error, Code::too_few_bookies, "min",
-          concat({"must be greater than the ensemble size (", std::to_string(ensemble), "), or writes stop whenever one bookie is down"}),
-          "increase min");
-    } else if (const std::int64_t containers = segment_containers(pravega_of(pravega));
-               max > min && ensemble > 0 && containers > 0 && containers <= (max - 1) / ensemble) {
-      report(Severity::warning, Code::idle_controllers, "max",
-             concat({"at most ", std::to_string(containers * ensemble), " bookies receive writes (segment containers x ensemble size)"}),
-             "reduce max");
-    }
-  }
 };
 
 }  // namespace
 
-void check_bookie_autoscaling(const Program& program, const Links& links, const RunConfig& config, std::optional<Severity> without_operator,
+void check_bookie_autoscaling(const Program& program, const RunConfig& config, std::optional<Severity> without_operator,
                               Diagnostics& diagnostics) {
+  if (!value_or_empty(config.spec.autoscaling).bookie) return;
   const BookieScalerRules rules{config, diagnostics};
   if (without_operator && !program.bookkeeper.empty()) {
     rules.report(*without_operator, Code::needs_operator, "",
@@ -92,10 +77,7 @@ void check_bookie_autoscaling(const Program& program, const Links& links, const 
   }
   if (rules.min < 1 || rules.max < 1) return;  // The schema reports these.
   rules.check_range();
-  for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
-    rules.check_bookies(program.bookkeeper[i]);
-    if (const PravegaResource* pravega = links.bookkeeper[i].pravega) rules.check_writers(*pravega);
-  }
+  for (const BookkeeperResource& bookkeeper : program.bookkeeper) rules.check_bookies(bookkeeper);
 }
 
 }  // namespace pvg

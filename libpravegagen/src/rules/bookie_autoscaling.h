@@ -10,7 +10,7 @@
 namespace pvg {
 
 // The RenderConfig must have that field. `without_operator` is the member of CompileOptions.
-void check_bookie_autoscaling(const Program& program, const Links& links, const RunConfig& config, std::optional<Severity> without_operator,
+void check_bookie_autoscaling(const Program& program, const RunConfig& config, std::optional<Severity> without_operator,
                               Diagnostics& diagnostics);
 
 }  // namespace pvg

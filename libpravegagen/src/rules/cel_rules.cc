@@ -2,8 +2,8 @@
 
 // Pieces of expressions, joined by the compiler.
 #define PVG_NUMBER "'^[+-]?[0-9]{1,18}$'"
-// TypedProperties.parseBoolean.
-#define PVG_TRUE(text) "(" text ").lowerAscii() in ['true', 'yes', '1']"
+// definitions/cel_relations.cc replaces TRUE_WORDS with the words that the kind's servers read as true.
+#define PVG_TRUE(text) "(" text ").lowerAscii() in TRUE_WORDS"
 #define PVG_TEXT(owner, field) "has(" owner ") && has(" owner "." field ") && " owner "." field " != ''"
 #define PVG_OPTIONS "has(self.pravega) && has(self.pravega.options)"
 #define PVG_OPTION(key) PVG_OPTIONS " && '" key "' in self.pravega.options"
@@ -16,36 +16,10 @@
 // An option under its former name, which wins, else under today's, else the default.
 #define PVG_NAMED(options, today, former, otherwise) \
   "('" former "' in " options " ? " options "['" former "'] : '" today "' in " options " ? " options "['" today "'] : '" otherwise "')"
-#define PVG_SIZE(option) "(" option " in self && self[" option "] != '' ? self[" option "] : '3')"
 
 namespace pvg::cel {
 
 namespace {
-
-#define PVG_ENSEMBLE "'bookkeeper.ensemble.size'"
-#define PVG_WRITE "'bookkeeper.write.quorum.size'"
-#define PVG_ACK "'bookkeeper.ack.quorum.size'"
-#define PVG_RACKS "'bookkeeper.write.quorum.racks.minimumCount.enable'"
-#define PVG_AT_LEAST(larger, smaller) \
-  "[" PVG_SIZE(larger) "].all(large, [" PVG_SIZE(smaller) "].all(small, "           \
-  "!large.matches(" PVG_NUMBER ") || !small.matches(" PVG_NUMBER ") || int(large) >= int(small)))"
-
-constexpr std::array kQuorumRules = {
-    CelRule{"pravega.options",
-            "[" PVG_ENSEMBLE ", " PVG_WRITE ", " PVG_ACK "].all(k, !(k in self) || self[k] == '' || self[k].matches(" PVG_NUMBER "))",
-            "bookkeeper.ensemble.size, bookkeeper.write.quorum.size and bookkeeper.ack.quorum.size must be integers"},
-    CelRule{"pravega.options", PVG_AT_LEAST(PVG_ENSEMBLE, PVG_WRITE),
-            "bookkeeper.ensemble.size must be at least bookkeeper.write.quorum.size (3 each by default)"},
-    CelRule{"pravega.options", PVG_AT_LEAST(PVG_WRITE, PVG_ACK),
-            "bookkeeper.write.quorum.size must be at least bookkeeper.ack.quorum.size (3 each by default)"},
-    CelRule{"pravega.options", "!(" PVG_RACKS " in self) || self[" PVG_RACKS "] in ['true', 'false', '']",
-            "bookkeeper.write.quorum.racks.minimumCount.enable must be \"true\", \"false\" or \"\""},
-    CelRule{"pravega.options",
-            "!(" PVG_RACKS " in self) || self[" PVG_RACKS "] != 'true' || [" PVG_SIZE(PVG_ENSEMBLE) "].all(size, "
-                                                                                                    "!size.matches(" PVG_NUMBER
-                                                                                                    ") || int(size) != 1)",
-            "bookkeeper.write.quorum.racks.minimumCount.enable must be \"false\" when bookkeeper.ensemble.size is 1"},
-};
 
 constexpr std::array kSupportedVersionRules = {
     CelRule{"", "!has(self.version) || !self.version.matches('^v?0+\\\\.0*[0-9]\\\\.[0-9]')",
@@ -79,24 +53,18 @@ constexpr std::array kNewerFeatureRules = {
                                            "has(self.pravega.metrics.provider) && !(self.pravega.metrics.provider in ['', 'prometheus'])",
         "Prometheus metrics require Pravega 0.11 or later: upgrade first, or choose another pravega.metrics.provider"}};
 
-constexpr std::array kRollingStorageRules = {CelRule{
-    "",
-    "!(" PVG_OPTION(
-        "pravegaservice.storage.layout") ") || "
-                                         "self.pravega.options['pravegaservice.storage.layout'] != 'ROLLING_STORAGE' || " PVG_VERSION_BELOW(
-                                             "[0-9]|1[0-2]") " && !(" PVG_STORED("s3") ")",
-    "this Pravega version does not support ROLLING_STORAGE with this storage type: remove pravegaservice.storage.layout for a new cluster; "
-    "a cluster that already has data in this layout cannot be upgraded beyond 0.12"}};
-
-constexpr std::array kContainerCountRules = {
+constexpr std::array kPravegaSettingRules = {
     CelRule{"pravega.options",
-            "[" PVG_NAMED("self", "controller.container.count", "controller.containerCount", "4") "].all(a, [" PVG_NAMED(
-                "self", "pravegaservice.container.count", "pravegaservice.containerCount",
-                "4") "].all(b, "
-                     "!a.matches(" PVG_NUMBER ") || !b.matches(" PVG_NUMBER ") || int(a) == int(b)))",
-            "controller.container.count and pravegaservice.container.count must be the same number (4 by default)"}};
-
-constexpr std::array kMetricsReporterRules = {
+            "['bookkeeper.ensemble.size', 'bookkeeper.write.quorum.size', 'bookkeeper.ack.quorum.size'].all(k, !(k in self) || "
+            "self[k] == '' || self[k].trim().matches(" PVG_NUMBER "))",
+            "bookkeeper.ensemble.size, bookkeeper.write.quorum.size and bookkeeper.ack.quorum.size must be integers"},
+    CelRule{"",
+            "!(" PVG_OPTION("pravegaservice.storage.layout") ") || "
+                                                             "self.pravega.options['pravegaservice.storage.layout'] != 'ROLLING_STORAGE' "
+                                                             "|| " PVG_VERSION_BELOW("[0-9]|1[0-2]") " && !(" PVG_STORED("s3") ")",
+            "this Pravega version does not support ROLLING_STORAGE with this storage type: remove pravegaservice.storage.layout for a new "
+            "cluster; "
+            "a cluster that already has data in this layout cannot be upgraded beyond 0.12"},
     CelRule{"pravega",
             "has(self.metrics) || !has(self.options) || ['metrics.', 'controller.metrics.'].all(p, "
             "[p + 'enableStatistics' in self.options ? self.options[p + 'enableStatistics'] : p + 'statistics.enable' in "
@@ -126,7 +94,7 @@ constexpr std::array kKnownSigningKeyRules = {
                                                        "' in self.pravega.options || (has(self.tls) && has(self.tls.static) && " PVG_TEXT( \
                                                            "self.tls.static", secret) ")"
 
-constexpr std::array kTlsSwitchedOffRules = {
+constexpr std::array kPravegaTlsRules = {
     CelRule{"",
             PVG_HAS_CERTIFICATE("controllerSecret", "controller.security.tls.enable", "controller.auth.tlsEnabled",
                                 "controller.security.tls.server.certificate.location", "controller.auth.tlsCertFile"),
@@ -206,18 +174,6 @@ constexpr std::array kPluginHandlerRules = {
 
 constexpr std::array kPravegaMetricsRules = {PVG_PROVIDER("pravega.metrics", "'graphite'", "'statsd', 'influxdb'")};
 constexpr std::array kBookieMetricsRules = {PVG_PROVIDER("metrics", "'statsd', 'influxdb'", "'graphite'")};
-
-#define PVG_PROBED(enabled, port, number) \
-  "(!('" enabled "' in self) || " PVG_TRUE("self['" enabled "']") ") && (!('" port "' in self) || self['" port "'].trim() == '" number \
-                                                                  "'" \
-                                                                  ")"
-
-constexpr std::array kProbedPravegaRules = {CelRule{
-    "pravega.options", PVG_PROBED("pravegaservice.rest.listener.enable", "pravegaservice.rest.listener.port", "6061"),
-    "the probes need the HTTP server on port 6061: remove pravegaservice.rest.listener.enable and pravegaservice.rest.listener.port"}};
-constexpr std::array kProbedBookieRules = {
-    CelRule{"options", PVG_PROBED("httpServerEnabled", "httpServerPort", "8080"),
-            "the probes need the HTTP server on port 8080: remove httpServerEnabled and httpServerPort"}};
 
 constexpr std::array kAbsolutePathRules = {
     CelRule{"options",
@@ -303,12 +259,9 @@ constexpr std::array kZookeeperTlsRules = {
 
 const ServerCheck kSupportedVersion{kSupportedVersionRules, {}};
 const ServerCheck kNewerFeatures{kNewerFeatureRules, {}};
-const ServerCheck kRollingStorage{kRollingStorageRules, {}};
-const ServerCheck kQuorums{kQuorumRules, {}};
-const ServerCheck kContainerCounts{kContainerCountRules, {}};
-const ServerCheck kMetricsReporter{kMetricsReporterRules, {}};
+const ServerCheck kPravegaSettings{kPravegaSettingRules, {}};
 const ServerCheck kKnownSigningKey{kKnownSigningKeyRules, {}};
-const ServerCheck kTlsSwitchedOff{kTlsSwitchedOffRules, {}};
+const ServerCheck kPravegaTls{kPravegaTlsRules, {}};
 const ServerCheck kSigningKeys{kSigningKeyRules, {}};
 const ServerCheck kStorageKinds{kStorageKindRules, {}};
 const ServerCheck kExternalAccess{kExternalAccessRules, {}};
@@ -316,11 +269,9 @@ const ServerCheck kServiceTypes{kServiceTypeRules, {}};
 const ServerCheck kListenerPort{kListenerPortRules, {}};
 const ServerCheck kPluginHandlers{kPluginHandlerRules, {}};
 const ServerCheck kPravegaMetrics{kPravegaMetricsRules, {}};
-const ServerCheck kProbedPravegaOptions{kProbedPravegaRules, {}};
 const ServerCheck kAbsolutePaths{kAbsolutePathRules, {}};
 const ServerCheck kIndexDirectory{kIndexDirectoryRules, {}};
 const ServerCheck kBookieMetrics{kBookieMetricsRules, {}};
-const ServerCheck kProbedBookieOptions{kProbedBookieRules, {}};
 const ServerCheck kRacks{kRackRules, {}};
 const ServerCheck kTicks{kTickRules, {}};
 const ServerCheck kPravegaLiveness{kPravegaLivenessRules, {}};

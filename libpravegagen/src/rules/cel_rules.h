@@ -32,12 +32,9 @@ inline constexpr ServerCheck kNeedsParsing{{}, "takes texts apart in loops, whic
 // PravegaCluster.
 extern const ServerCheck kSupportedVersion;
 extern const ServerCheck kNewerFeatures;
-extern const ServerCheck kRollingStorage;
-extern const ServerCheck kQuorums;
-extern const ServerCheck kContainerCounts;
-extern const ServerCheck kMetricsReporter;
+extern const ServerCheck kPravegaSettings;
 extern const ServerCheck kKnownSigningKey;
-extern const ServerCheck kTlsSwitchedOff;
+extern const ServerCheck kPravegaTls;
 extern const ServerCheck kSigningKeys;
 extern const ServerCheck kStorageKinds;
 extern const ServerCheck kExternalAccess;
@@ -45,13 +42,11 @@ extern const ServerCheck kServiceTypes;
 extern const ServerCheck kListenerPort;
 extern const ServerCheck kPluginHandlers;
 extern const ServerCheck kPravegaMetrics;
-extern const ServerCheck kProbedPravegaOptions;
 extern const ServerCheck kPravegaLiveness;
 // BookkeeperCluster.
 extern const ServerCheck kAbsolutePaths;
 extern const ServerCheck kIndexDirectory;
 extern const ServerCheck kBookieMetrics;
-extern const ServerCheck kProbedBookieOptions;
 extern const ServerCheck kRacks;
 extern const ServerCheck kBookieTls;
 extern const ServerCheck kBookieLiveness;

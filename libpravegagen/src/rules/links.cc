@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "catalog/immutable_options.h"
 #include "program/address.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
@@ -41,75 +40,6 @@ class Reporter {
   Mode mode_;
   Diagnostics& diagnostics_;
 };
-
-constexpr std::string_view kEnsembleOption = "bookkeeper.ensemble.size";
-constexpr std::string_view kImageLedgerPath = "/pravega/pravega-cluster/bookkeeper/ledgers";
-
-std::int32_t bookies_of(const BookkeeperResource& resource, Mode mode) {
-  return resource.spec.replicas.value_or(mode == Mode::operators ? 3 : 4);
-}
-
-FieldPath option_path(std::string_view option) { return field_path<&PravegaClusterSpec::pravega, &PravegaSpec::options>() / option; }
-
-// With as many bookies as an ensemble the first one lost cannot be replaced, and writing stops.
-void check_ensemble(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, bool skips_spare_bookie,
-                    Reporter& reporter) {
-  const std::int32_t bookies = bookies_of(bookkeeper, mode);
-  const std::int64_t ensemble = bookie_ensemble_size(pravega);
-  const std::string number = std::to_string(bookies);
-  const std::string counts =
-      "BookkeeperCluster " + quoted(bookkeeper.name) + " has only " + number + (bookies == 1 ? " bookie" : " bookies");
-  const std::string more = std::to_string(ensemble + 1);
-  const auto called = [&](std::string_view today) { return rules::option_in_release(today, pravega, mode); };
-  if (bookies < ensemble) {
-    reporter.harm(Code::too_few_bookies, *pravega.document, option_path(kEnsembleOption),
-                  "the ensemble size is " + std::to_string(ensemble) + ", but " + counts + ", so the segment stores cannot write",
-                  "increase the BookkeeperCluster's spec.replicas to " + more + ", or set " + called(kEnsembleOption) + ", " +
-                      called("bookkeeper.write.quorum.size") + " and " + called("bookkeeper.ack.quorum.size") + " to \"" + number + "\"");
-  } else if (bookies == ensemble && !skips_spare_bookie) {
-    reporter.warning(Code::too_few_bookies, *bookkeeper.document, field_path<&BookkeeperClusterSpec::replicas>(),
-                     counts + ", the same as the ensemble size, so writes stop whenever one bookie is down", set_hint("replicas", more));
-  }
-}
-
-std::string ledger_path(const PravegaResource& resource) {
-  return std::string(ledger_path_option(pravega_of(resource)).value.value_or(""));
-}
-
-void check_shared_bookkeeper(const Program& program, const Links& links, Mode mode, Reporter& reporter) {
-  for (std::size_t i = 0; i < links.pravega.size(); ++i) {
-    for (std::size_t j = 0; j < i; ++j) {
-      const BookkeeperResource* bookkeeper = links.pravega[i].bookkeeper;
-      if (bookkeeper == nullptr || bookkeeper != links.pravega[j].bookkeeper) continue;
-      const std::string path = ledger_path(program.pravega[i]);
-      if (!path.empty() && path == ledger_path(program.pravega[j])) continue;
-      reporter.harm(Code::shared_bookkeeper, *program.pravega[i].document, field_path<&PravegaClusterSpec::bookkeeper_uri>(),
-                    "BookkeeperCluster " + quoted(bookkeeper->name) + " already stores the ledgers of PravegaCluster " +
-                        quoted(program.pravega[j].name) + ", and cannot serve a second cluster with a different ledger path",
-                    "give each PravegaCluster its own BookkeeperCluster; or, for new clusters, set the option " +
-                        rules::option_in_release("bookkeeper.ledger.path", program.pravega[i], mode) +
-                        " to /pravega/pravega-cluster/bookkeeper/ledgers in both PravegaClusters");
-    }
-  }
-}
-
-// Without the name of the Pravega cluster the bookies keep their metadata where no segment store looks.
-void check_ledger_path(const Program& program, const Links& links, Mode mode, Reporter& reporter) {
-  for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
-    const BookkeeperResource& resource = program.bookkeeper[i];
-    if (!trim(value_or_empty(resource.spec.env_vars)).empty()) continue;
-    const PravegaResource* pravega = links.bookkeeper[i].pravega;
-    if (pravega != nullptr && mode == Mode::hardened) continue;
-    if (pravega != nullptr && (ledger_path(*pravega) == kImageLedgerPath || pravega->name == kImageClusterName)) continue;
-    reporter.warning(Code::ledger_path_unknown, *resource.document, field_path<&BookkeeperClusterSpec::env_vars>(),
-                     "PRAVEGA_CLUSTER_NAME is not set, so the bookies register in ZooKeeper under the default name \"pravega-cluster\"; a "
-                     "Pravega cluster with another name cannot find them",
-                     mode == Mode::hardened
-                         ? "add the PravegaCluster to the input; or set spec.envVars to a ConfigMap in which PRAVEGA_CLUSTER_NAME is the "
-                           "name of the PravegaCluster"
-                         : "set spec.envVars to a ConfigMap in which PRAVEGA_CLUSTER_NAME is the name of the PravegaCluster");
-  }
-}
 
 // The images carry clients and servers of one release; others were never tried together.
 void check_versions(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Reporter& reporter) {
@@ -150,41 +80,6 @@ void check_same_ensemble(const PravegaResource& pravega, const ZookeeperResource
     reporter.warning(Code::different_ensembles, *bookkeeper.document, path, message,
                      "set spec.zookeeperUri of both resources to the same address");
   }
-}
-
-// BookKeeperLogFactory looks under the option. The image's entry point makes the path of three names, which hardened mode tells it,
-// whatever the bookies' own options say.
-void check_path_option(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Mode mode, Reporter& reporter) {
-  const Named given = ledger_path_option(pravega_of(pravega));
-  if (!given.value || !trim(value_or_empty(bookkeeper.spec.env_vars)).empty()) return;
-  if (mode == Mode::hardened ? !ledger_path_variables(*given.value).empty() : *given.value == kImageLedgerPath) return;
-  reporter.harm(
-      Code::ledger_path_mismatch, *pravega.document, option_path(given.name),
-      "the segment stores would find no ledgers at this path, because BookkeeperCluster " + quoted(bookkeeper.name) +
-          (mode == Mode::hardened ? " supports only paths with three parts before /ledgers" : " uses " + std::string(kImageLedgerPath)),
-      mode == Mode::hardened ? "remove this option, or use a path such as /pravega/my-cluster/bookkeeper/ledgers"
-                             : "set this option to " + std::string(kImageLedgerPath));
-}
-
-// Without a script of the user's, the servers take the last number of an address for the rack.
-void check_rack_script(const PravegaResource& pravega, const BookkeeperResource& bookkeeper, Reporter& reporter) {
-  const TextMap& options = options_of(pravega);
-  const Named enforced = named(options, "bookkeeper.write.quorum.racks.minimumCount.enable", "bookkeeper.enforceMinNumRacksPerWriteQuorum");
-  if (bookkeeper.spec.rack_awareness || !is_true(enforced.value)) return;
-  if (option(options, "bookkeeper.networkTopology.script.location")) return;
-  reporter.warning(Code::rack_script_missing, *pravega.document, option_path(enforced.name),
-                   "this option requires replicas on different racks, but no racks are configured, so the last octet of each bookie's IP "
-                   "address is used as its rack",
-                   "set spec.rackAwareness.zones in the BookkeeperCluster (hardened mode only); or set the option "
-                   "bookkeeper.networkTopology.script.location to the path of your own topology script");
-}
-
-void check_pair(const PravegaResource& pravega, const PravegaLinks& links, const BookkeeperResource& bookkeeper,
-                const BookkeeperLinks& theirs, Mode mode, Reporter& reporter) {
-  check_versions(pravega, bookkeeper, reporter);
-  check_same_ensemble(pravega, links.zookeeper, bookkeeper, theirs.zookeeper, reporter);
-  check_path_option(pravega, bookkeeper, mode, reporter);
-  check_rack_script(pravega, bookkeeper, reporter);
 }
 
 // The bookies of a converted resource need a ConfigMap, which is made with them. That of a ZookeeperCluster of the same name has the same
@@ -240,23 +135,21 @@ void check_bookie_java(const BookkeeperResource& bookkeeper, const ZookeeperReso
 
 }  // namespace
 
-std::int64_t bookie_ensemble_size(const PravegaResource& resource) {
-  const Named given = named(options_of(resource), kEnsembleOption, "bookkeeper.bkEnsembleSize");
-  return number_in(options_of(resource), given.name, 3);
+const BookkeeperResource* bookies_used_by(const Program& program, const Links& links, std::size_t pravega, Mode mode) {
+  const bool has_default = mode == Mode::operators && program.bookkeeper.size() == 1 &&
+                           program.bookkeeper.front().namespace_ == program.pravega[pravega].namespace_;
+  const BookkeeperResource* linked = links.pravega[pravega].bookkeeper;
+  return linked == nullptr && has_default ? &program.bookkeeper.front() : linked;
 }
 
-void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool skips_spare_bookie) {
+void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics) {
   Reporter reporter(mode, diagnostics);
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {
-    const BookkeeperResource* bookkeeper = links.pravega[i].bookkeeper;
-    if (bookkeeper == nullptr && mode == Mode::operators && program.bookkeeper.size() == 1 &&
-        program.bookkeeper.front().namespace_ == program.pravega[i].namespace_) {
-      bookkeeper = &program.bookkeeper.front();  // what the operator's default leads to, or should
-    }
+    const BookkeeperResource* bookkeeper = bookies_used_by(program, links, i, mode);
     if (bookkeeper == nullptr) continue;
     const auto index = static_cast<std::size_t>(bookkeeper - program.bookkeeper.data());
-    check_ensemble(program.pravega[i], *bookkeeper, mode, skips_spare_bookie, reporter);
-    check_pair(program.pravega[i], links.pravega[i], *bookkeeper, links.bookkeeper[index], mode, reporter);
+    check_versions(program.pravega[i], *bookkeeper, reporter);
+    check_same_ensemble(program.pravega[i], links.pravega[i].zookeeper, *bookkeeper, links.bookkeeper[index].zookeeper, reporter);
   }
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {
     check_trust_store(program.pravega[i], links.pravega[i].zookeeper, reporter);
@@ -267,8 +160,6 @@ void check_links(const Program& program, const Links& links, Mode mode, Diagnost
     check_trust_store(program.bookkeeper[i], links.bookkeeper[i].zookeeper, reporter);
     check_bookie_java(program.bookkeeper[i], links.bookkeeper[i].zookeeper, reporter);
   }
-  check_shared_bookkeeper(program, links, mode, reporter);
-  check_ledger_path(program, links, mode, reporter);
   check_made_up_config_maps(program, diagnostics);
 }
 

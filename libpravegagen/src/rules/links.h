@@ -8,9 +8,9 @@
 
 namespace pvg {
 
-// `skips_spare_bookie` omits the warning that no bookie is spare. A single node needs none, and autoscaled bookies have their own rule.
-void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics, bool skips_spare_bookie = false);
+void check_links(const Program& program, const Links& links, Mode mode, Diagnostics& diagnostics);
 
-[[nodiscard]] std::int64_t bookie_ensemble_size(const PravegaResource& resource);
+// Returns the linked BookkeeperCluster, or nullptr. In operator mode, an omitted address is meant to reach the only one in the namespace.
+[[nodiscard]] const BookkeeperResource* bookies_used_by(const Program& program, const Links& links, std::size_t pravega, Mode mode);
 
 }  // namespace pvg

@@ -6,7 +6,6 @@
 
 #include "resources/version.h"
 #include "rules/rule_tools.h"
-#include "rules/storage_layout.h"
 #include "value/quantity.h"
 
 namespace pvg::rules {
@@ -83,17 +82,6 @@ void cache_claim(const PravegaResource& resource, DecodeContext& context) {
   if (!version.empty() && is_version_below(version, "0.7.0")) return;
   ignored(context, pravega_path<&PravegaSpec::cache_volume_claim_template>(),
           "this field has no effect: since Pravega 0.7.0 the cache is in memory");
-}
-
-// StorageLoader.load finds no factory then.
-void rolling_storage(const PravegaResource& resource, DecodeContext& context) {
-  const std::string_view version = version_or_default(resource.spec.version, row<&PravegaClusterSpec::version>().facts, context.mode());
-  StorageLayout layout = storage_layout(resource.spec, version);
-  if (layout.name != kRollingStorage || has_rolling_storage(resource.spec, version)) return;
-  harm(
-      context, Code::unsupported_version, std::move(layout.path),
-      "Pravega " + std::string(version) + " does not support ROLLING_STORAGE with this storage type, so the segment stores would not start",
-      "for a new cluster, remove this option; if the cluster already has ROLLING_STORAGE data, stay on version 0.12 or earlier");
 }
 
 void storage(const PravegaResource& resource, DecodeContext& context) {

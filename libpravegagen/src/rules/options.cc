@@ -1,6 +1,4 @@
 // Rules about options and numbers that something replaces or takes apart.
-#include <array>
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -13,23 +11,6 @@
 namespace pvg::rules {
 
 namespace {
-
-// Options that our probes rely on; the catalogue has those that the operators' objects rely on too.
-struct ProbedOption {
-  std::string_view name;
-  std::string_view needed;
-};
-
-void probed(const TextMap& options, std::span<const ProbedOption> list, const FieldPath& path, DecodeContext& context) {
-  for (const ProbedOption& probed : list) {
-    const auto value = option(options, probed.name);
-    if (!value) continue;
-    if (probed.needed == "true" ? is_true(value) : trim(*value) == probed.needed) continue;
-    context.error(Code::forbidden_property, path / probed.name,
-                  "the probes need the HTTP server enabled on its default port; with this value the pods would never become ready",
-                  set_hint(probed.name, yaml_string(probed.needed)) + ", or remove this option");
-  }
-}
 
 // The operator takes 0 for its default; hardened mode does not, and a server refuses to start with it.
 template <auto Member>
@@ -91,17 +72,6 @@ void debug_logging(const PravegaResource& resource, DecodeContext& context) {
                   "this field has no effect: it sets the environment variable log.level, but the start script cannot read a variable with "
                   "a dot in its name",
                   "remove this field and add `log.level: DEBUG` to spec.pravega.options");
-}
-
-void probed_bookie_options(const BookkeeperResource& resource, DecodeContext& context) {
-  constexpr std::array kProbed = {ProbedOption{"httpServerEnabled", "true"}, ProbedOption{"httpServerPort", "8080"}};
-  probed(value_or_empty(resource.spec.options), kProbed, field_path<&BookkeeperClusterSpec::options>(), context);
-}
-
-void probed_pravega_options(const PravegaResource& resource, DecodeContext& context) {
-  constexpr std::array kProbed = {ProbedOption{"pravegaservice.rest.listener.enable", "true"},
-                                  ProbedOption{"pravegaservice.rest.listener.port", "6061"}};
-  probed(value_or_empty(pravega_of(resource).options), kProbed, pravega_path<&PravegaSpec::options>(), context);
 }
 
 void replaced_numbers(const BookkeeperResource& resource, DecodeContext& context) {

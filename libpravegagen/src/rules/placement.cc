@@ -15,24 +15,6 @@ void affinities(const PravegaResource& resource, DecodeContext& context) {
   check_affinity(pravega.segment_store_pod_affinity, &pravega_path<&PravegaSpec::segment_store_pod_affinity>, context);
 }
 
-// The bookies' own choice of where a missing copy goes.
-void bookie_racks(const BookkeeperResource& resource, DecodeContext& context) {
-  if (resource.spec.rack_awareness) return;
-  const TextMap& options = value_or_empty(resource.spec.options);
-  if (option(options, "networkTopologyScriptFileName") || option(options, "reppDnsResolverClass")) return;
-  for (const std::string_view key : {std::string_view("enforceMinNumRacksPerWriteQuorum"), std::string_view("ensemblePlacementPolicy")}) {
-    const std::string_view value = option(options, key).value_or("");
-    if (!is_true(value) && value.find("ackaware") == std::string_view::npos && value.find("egionAware") == std::string_view::npos) {
-      continue;
-    }
-    context.warning(Code::rack_script_missing, bookkeeper_options_path() / key,
-                    "the bookies have no rack information, so rack-aware placement treats them all as one rack",
-                    "set spec.rackAwareness.zones (hardened mode only); or set the option networkTopologyScriptFileName to the path of "
-                    "your own topology script");
-    return;
-  }
-}
-
 void racks(const BookkeeperResource& resource, DecodeContext& context) {
   if (!resource.spec.rack_awareness) return;
   const TextList& zones = value_or_empty(resource.spec.rack_awareness->zones);

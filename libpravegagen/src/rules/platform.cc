@@ -103,15 +103,6 @@ void check_autoscaling(const Program& program, const RunConfig& config, Diagnost
             field_path<&PravegaClusterSpec::pravega, &PravegaSpec::controller_replicas>());
     ignored(resource, scaling.segment_store, pravega.segment_store_replicas,
             field_path<&PravegaClusterSpec::pravega, &PravegaSpec::segment_store_replicas>());
-    const std::int64_t containers = segment_containers(pravega);
-    if (!scaling.segment_store || !scaling.segment_store->max) continue;
-    if (*scaling.segment_store->max <= containers) continue;
-    report(config, Severity::warning, Code::idle_controllers, {"spec", "autoscaling", "segmentStore", "max"},
-           "PravegaCluster " + quoted(resource.name) + " has only " + std::to_string(containers) +
-               " segment containers, so at most that many segment stores have work",
-           "reduce max to " + std::to_string(containers) +
-               "; or, for a new cluster, increase the options controller.container.count and pravegaservice.container.count",
-           diagnostics);
   }
 }
 
@@ -395,20 +386,10 @@ void check_unused_settings(const RunConfig& config, Diagnostics& diagnostics) {
 }  // namespace
 
 void check_ignored_platform(const RunConfig& config, Diagnostics& diagnostics) {
-  constexpr std::array<std::string_view, 14> kIgnored = {"autoscaling",
-                                                         "certManager",
-                                                         "commonAnnotations",
-                                                         "commonLabels",
-                                                         "fixedUsers",
-                                                         "for",
-                                                         "images",
-                                                         "ipFamilies",
-                                                         "minDomains",
-                                                         "monitoring",
-                                                         "networkPolicy",
-                                                         "ownerReferences",
-                                                         "priorityClasses",
-                                                         "readOnlyRootFilesystem"};
+  constexpr std::array<std::string_view, 15> kIgnored = {
+      "autoscaling",   "certManager", "commonAnnotations", "commonLabels",    "fixedUsers",
+      "for",           "images",      "ipFamilies",        "minDomains",      "monitoring",
+      "networkPolicy", "owner",       "ownerReferences",   "priorityClasses", "readOnlyRootFilesystem"};
   check_unused_in_both_modes(config, diagnostics);
   check_common_texts(config, Mode::operators, diagnostics);
   RenderConfigSpec spec = config.spec;

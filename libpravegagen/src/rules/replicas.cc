@@ -122,51 +122,6 @@ void default_bookies(const PravegaResource& resource, DecodeContext& context) {
       "set spec.bookkeeperUri to the bookies' headless Service, with port 3181");
 }
 
-// The controllers hand out container numbers that the segment stores must have: neither asks the other.
-void container_counts(const PravegaResource& resource, DecodeContext& context) {
-  constexpr std::int64_t kDefault = 4;
-  const TextMap& options = options_of(resource);
-  const Named controller = named(options, "controller.container.count", "controller.containerCount");
-  const Named store = named(options, "pravegaservice.container.count", "pravegaservice.containerCount");
-  const std::int64_t controllers = controller.value ? number_in(options, controller.name, kDefault) : kDefault;
-  const std::int64_t stores = store.value ? number_in(options, store.name, kDefault) : kDefault;
-  if (controllers == stores) return;
-  const Named& at = controller.value ? controller : store;
-  const Named& other = controller.value ? store : controller;
-  harm(context, Code::container_counts, pravega_options_path() / at.name,
-       "the segment container counts must match, but the controllers use " + std::to_string(controllers) + " and the segment stores use " +
-           std::to_string(stores),
-       "set " + std::string(at.name) + " and " +
-           (other.value ? std::string(other.name) : option_in_release(other.name, resource, context.mode())) +
-           " to the same value before the cluster first starts");
-}
-
-// An entry is acknowledged when that many bookies have it.
-void single_acknowledgement(const PravegaResource& resource, DecodeContext& context) {
-  const TextMap& options = options_of(resource);
-  const Named ack = named(options, "bookkeeper.ack.quorum.size", "bookkeeper.bkAckQuorumSize");
-  if (!ack.value || number_in(options, ack.name, 2) != 1 || context.has_one_node()) return;
-  const Named write = named(options, "bookkeeper.write.quorum.size", "bookkeeper.bkWriteQuorumSize");
-  context.warning(Code::quorum_sizes, pravega_options_path() / ack.name,
-                  "with an ack quorum of 1, a write is acknowledged when only one bookie has stored it, and is lost if that bookie fails",
-                  number_in(options, write.name, 3) >= 2
-                      ? set_hint(ack.name, "\"2\"")
-                      : "set this option to \"2\", and set bookkeeper.ensemble.size and bookkeeper.write.quorum.size to \"3\"");
-}
-
-// A drained node is back within minutes; until then its ledgers need no second copy.
-void early_recovery(const BookkeeperResource& resource, DecodeContext& context) {
-  constexpr std::string_view kOption = "lostBookieRecoveryDelay";
-  constexpr std::int64_t kLeast = 120;  // seconds: the grace period of a bookie, then its start
-  if (!resource.spec.auto_recovery.value_or(true)) return;
-  const TextMap& options = value_or_empty(resource.spec.options);
-  if (!option(options, kOption) || number_in(options, kOption, kLeast) >= kLeast) return;
-  context.warning(Code::early_recovery, bookkeeper_options_path() / kOption,
-                  "this delay can expire before a bookie has restarted, so a node drain or upgrade can cause needless re-replication of "
-                  "the bookie's ledgers",
-                  "set `lostBookieRecoveryDelay: \"600\"` (10 minutes)");
-}
-
 void no_recovery(const BookkeeperResource& resource, DecodeContext& context) {
   if (resource.spec.auto_recovery.value_or(true)) return;
   context.warning(Code::lost_data, field_path<&BookkeeperClusterSpec::auto_recovery>(),
@@ -190,34 +145,6 @@ void ensemble_budget(const ZookeeperResource& resource, DecodeContext& context) 
                               : "the PodDisruptionBudget allows " + std::to_string(*wanted) +
                                     " ZooKeeper servers to be evicted at the same time, which increases the risk of losing quorum",
                   "set `maxUnavailableReplicas: 1`");
-}
-
-void retention_buckets(const PravegaResource& resource, DecodeContext& context) {
-  constexpr std::string_view kOption = "controller.retention.bucket.count";
-  const PravegaSpec& pravega = pravega_of(resource);
-  const TextMap& options = value_or_empty(pravega.options);
-  if (option(options, "controller.retention.bucketCount")) return;
-  const std::int64_t buckets = number_in(options, kOption, 1);
-  const std::int64_t controllers = pravega.controller_replicas.value_or(2);
-  // With the default of two controllers and one bucket, the second controller is the standby for retention.
-  if (buckets >= controllers || (controllers <= 2 && !option(options, kOption))) return;
-  context.warning(
-      Code::idle_controllers, pravega_path<&PravegaSpec::options>() / kOption,
-      "the retention bucket count is " + std::to_string(buckets) + ", so only " + std::to_string(buckets) + " of the " +
-          std::to_string(controllers) + " controllers can run retention; the count cannot be changed later",
-      set_hint(kOption, yaml_string(std::to_string(4 * controllers))) + " (4 to 8 buckets per controller) before the cluster first starts");
-}
-
-void idle_segment_stores(const PravegaResource& resource, DecodeContext& context) {
-  const PravegaSpec& pravega = pravega_of(resource);
-  const std::int64_t containers = segment_containers(pravega);
-  const std::int64_t stores = pravega.segment_store_replicas.value_or(3);
-  if (stores <= containers) return;
-  context.warning(Code::idle_controllers, pravega_path<&PravegaSpec::segment_store_replicas>(),
-                  "the segment container count is " + std::to_string(containers) + ", so only " + std::to_string(containers) + " of the " +
-                      std::to_string(stores) + " segment stores have work",
-                  "reduce segmentStoreReplicas; or, for a new cluster, increase the options controller.container.count and "
-                  "pravegaservice.container.count");
 }
 
 void budget(const BookkeeperResource& resource, DecodeContext& context) {

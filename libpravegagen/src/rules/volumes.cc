@@ -58,18 +58,6 @@ void volumes_in_options(const PravegaResource& resource, DecodeContext& context)
   check_text_volumes(options_of(resource), &pravega_path<&PravegaSpec::options>, context);
 }
 
-// A bookie signs its directories with its id. An address changes with each start, and the bookie then refuses its own data.
-void bookie_identity(const BookkeeperResource& resource, DecodeContext& context) {
-  constexpr std::string_view kOption = "useHostNameAsBookieID";
-  const TextMap& options = value_or_empty(resource.spec.options);
-  const auto value = option(options, kOption);
-  if (!value || is_true(value) || option(options, "bookieId")) return;
-  context.warning(Code::lost_data, bookkeeper_options_path() / kOption,
-                  "a bookie may reject its existing data after a restart, because this value makes its ID depend on the pod's IP address, "
-                  "which can change",
-                  set_hint(kOption, "\"true\""));
-}
-
 void ephemeral_ensemble(const ZookeeperResource& resource, DecodeContext& context) {
   if (!equal_ignoring_case(value_or_empty(resource.spec.storage_type), "ephemeral")) return;
   context.warning(Code::lost_data, field_path<&ZookeeperClusterSpec::storage_type>(),

@@ -4,6 +4,7 @@
 #include <map>
 #include <numeric>
 
+#include "effective/rendered_servers.h"
 #include "kubernetes/encode.h"
 #include "survival/placement_facts.h"
 
@@ -143,6 +144,7 @@ std::vector<NamedStack> stacks_of(const Program& program, const Links& links, co
   const Workloads workloads = workloads_by_resource(graph);
   std::multimap<const Document*, const BookieModel*> sets_of_bookies;
   for (const BookieModel& set : model.bookkeeper) sets_of_bookies.emplace(set.workload.origin, &set);
+  effective::RenderedServers servers(graph);
   std::vector<NamedStack> out;
   for (std::size_t i = 0; i < model.pravega.size(); ++i) {
     const PravegaModel& pravega = model.pravega[i];
@@ -164,7 +166,7 @@ std::vector<NamedStack> stacks_of(const Program& program, const Links& links, co
       parts.zookeeper.push_back(set_of(zookeeper->workload, Component::zookeeper, workloads, platform));
     }
     named.stack = stack_of(platform, parts);
-    named.stack.ledgers = pravega.segment_store.ledgers;
+    named.stack.ledgers = servers.settings(program.pravega[i].document, Component::segment_store).ledgers;
     named.stack.lasting_zookeeper = zookeeper == nullptr || zookeeper->claim.has_value();
     out.push_back(std::move(named));
   }

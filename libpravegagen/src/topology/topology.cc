@@ -52,6 +52,12 @@ class TopologyMaker {
  public:
   explicit TopologyMaker(const Run& run) : run_(run) {
     for (const Node& node : run.graph.nodes) nodes_[node.origin].push_back(&node);
+    for (const Edge& edge : run.edges) {
+      if (edge.type != EdgeType::selects || edge.target->role != pvg::Role::workload || kube::kind(edge.from->object) != "Service")
+        continue;
+      std::vector<const Node*>& services = services_[{edge.target->origin, edge.target->component}];
+      if (services.empty() || services.back() != edge.from) services.push_back(edge.from);
+    }
     for_each_resource(run.program,
                       [&](const auto& resource) { names_.emplace(resource.document, in_namespace(resource.namespace_, resource.name)); });
   }
@@ -130,9 +136,9 @@ class TopologyMaker {
   void add_services(std::size_t index) {
     std::vector<Service>& services = topology_.parts[index].services;
     std::size_t external = 0;
-    for (const Node* node : nodes_[groups_[index].origin]) {
+    for (const Node* node : services_[{groups_[index].origin, groups_[index].component}]) {
       const auto* service = std::get_if<kube::Service>(&node->object);
-      if (service == nullptr || node->component != groups_[index].component) continue;
+      if (service == nullptr) continue;
       if (node->role == pvg::Role::external_service && ++external > 1) continue;
       std::string ports;
       for (const kube::ServicePort& port : service->ports) add_text(ports, std::to_string(port.port));
@@ -222,8 +228,9 @@ class TopologyMaker {
   }
 
   const Run& run_;
-  std::map<const Document*, std::vector<const Node*>> nodes_;  // by their resources
-  std::map<const Document*, std::string> names_;               // of the resources
+  std::map<const Document*, std::vector<const Node*>> nodes_;                           // by their resources
+  std::map<const Document*, std::string> names_;                                        // of the resources
+  std::map<std::pair<const Document*, Component>, std::vector<const Node*>> services_;  // By the servers that they select.
   Topology topology_;
   std::vector<Group> groups_;  // parallel to the parts that are made here, which come first
   std::map<std::pair<const Document*, Role>, std::size_t> parts_;

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graph/graph.h"
+#include "graph/edges.h"
 #include "model/model.h"
 #include "program/link.h"
 #include "resources/resource.h"
@@ -69,6 +69,7 @@ struct Run {
   const Links& links;
   const Model& model;  // with the network policies of its workloads, whether they are rendered or not
   const Graph& graph;
+  const std::vector<Edge>& edges;
   const std::vector<survival::NamedStack>& stacks;
   bool has_listed_clients = false;  // NetworkPolicies admit only the clients that the RenderConfig lists.
 };

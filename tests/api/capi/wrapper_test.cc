@@ -1,6 +1,7 @@
 // The C++ header by a program in C++17, and the same in C++20, which has ranges.
 #include <algorithm>
 #include <cstdio>
+#include <pravegagen/day_two.hpp>
 #include <pravegagen/pravegagen.hpp>
 #include <stdexcept>
 #include <string>
@@ -85,6 +86,34 @@ void test_overlay() {
   };
   const pravegagen::Result result = pravegagen::render({{"zk.yaml", kZooKeeper}}, options);
   CHECK(result.ok() && result.output().find("\"statefulSet\"") != std::string_view::npos);
+}
+
+void test_overlay_without_a_file() {
+  int calls = 0;
+  pravegagen::Options options;
+  options.overlay = [&](std::string_view objects, const std::vector<pravegagen::Overlay> &overlays, std::string &answer) {
+    calls += overlays.empty() ? 1 : 0;
+    answer = objects;
+    return true;
+  };
+  const pravegagen::Result result = pravegagen::render({{"zk.yaml", kZooKeeper}}, options);
+  CHECK(result.ok() && calls == 1 && result.objects()[0].map_pointer.substr(0, 11) == "/zookeeper/");
+}
+
+// Answers every read of next() for an empty cluster.
+void test_clock() {
+  pravegagen::Options options;
+  options.now = 1577934245;
+  std::vector<pravegagen::Input> live;
+  std::string step;
+  do {
+    step = pravegagen::next(live, {{"zk.yaml", kZooKeeper}}, options).output();
+    for (std::size_t at = step.find("\"id\":\""); at != std::string::npos; at = step.find("\"id\":\"", at)) {
+      at += 6;
+      live.push_back({step.substr(at, step.find('"', at) - at), R"({"kind": "Status", "code": 404})"});
+    }
+  } while (step.find(R"("state":"read")") != std::string::npos && live.size() < 200);
+  CHECK(step.find("2020-01-02T03:04:05Z") != std::string::npos);
 }
 
 void test_diagnostics() {
@@ -216,6 +245,8 @@ int main() {
   test_images_and_graph();
   test_objects();
   test_overlay();
+  test_overlay_without_a_file();
+  test_clock();
   test_throwing_overlay();
   test_temporaries();
   test_diagnostics();

@@ -37,8 +37,6 @@ SECOND_MISTAKES = {
     ("bad-fields", "sepc"): "the input has no ZookeeperCluster",
     ("bad-fields", "spec.bookkeeper.storage.ledgerVolumeClaimTemplate.accessMode"): "the value is not a list",
     ("bad-image-twice", "spec.bookkeeper.image.imageSpec.tag"): "the tag is set twice",
-    ("bad-every-code-hardened", 'spec.pravega.options["container.count"]'): "only one of the two counts is set",
-    ("bad-every-code-hardened", 'spec.pravega.options["pravegaService.container.count"]'): "only one of the two counts is set",
     ("BK-29", "spec.image.repository"): "pullPolicy must be moved too, as its own hint says",
     ("BK-29", "spec.image.pullPolicy"): "repository must be moved too, as its own hint says",
 }

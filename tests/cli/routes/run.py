@@ -185,7 +185,9 @@ def check(program: str, server: Server, rows: list[Row], totals: collections.Cou
                 results[i][route] = found - usual - ABOUT_THE_ROUTE
     with_rule = set()
     for (row, value), by_route in zip(cases, results, strict=True):
-        carried = {route: found for route, found in by_route.items() if found != {NO_EFFECT} or can_carry(server, route, row, generated)}
+        # In `options`, one container count applies to both servers, so the two cannot differ.
+        excused = {"PVG1516", "PVG1518"} if row["key"].endswith(".container.count") else set()
+        carried = {route: found - excused for route, found in by_route.items() if found != {NO_EFFECT} or can_carry(server, route, row, generated)}
         totals["not carried"] += len(by_route) - len(carried)
         if not any(found - {NO_EFFECT} for found in carried.values()):
             continue

@@ -30,7 +30,7 @@ class FinalObjects {
     options.mode = mode;
     options.runs = true;
     Diagnostics problems;
-    const pvg::Run run = compiled({{"input.yaml", yaml}}, options, problems);
+    const pvg::Run run = compile({{{"input.yaml", yaml}}, options, problems});
     EXPECT_FALSE(problems.has_errors()) << yaml;
     FinalObjects out;
     for (const Node& node : run.graph.nodes) out.objects_.push_back(tree_of(node));

@@ -20,21 +20,13 @@ TEST(Fill, puts_facts_in_their_places) {
 
 TEST(Fill, says_when_a_fact_is_missing) { EXPECT_EQ(fill("[[a]] of [[b]]", {{"a", "1"}}), std::nullopt); }
 
-TEST(Property, is_found_whole) {
-  const ConfigModel config{"c", {}, {{"JAVA_OPTS", "-Xmx1g -Da.b=1 -Da.b.c=2 -Dempty="}}};
-  EXPECT_EQ(property(config, "a.b"), "1");
-  EXPECT_EQ(property(config, "a.b.c"), "2");
-  EXPECT_EQ(property(config, "a"), "");
-  EXPECT_EQ(property(ConfigModel{}, "a.b"), "");
-}
-
 // Without heaps, limits, claims or settings no number is made up.
 TEST(Facts, that_are_not_known_are_left_out) {
   ZookeeperModel model;
   model.cluster = "zk";
   model.workload.name = "zk";
   model.workload.replicas = 5;
-  const Facts facts = facts_of(model);
+  const Facts facts = facts_of(model, {});
   EXPECT_EQ(text(facts, "majority"), "3");
   EXPECT_EQ(text(facts, "spare"), "2");
   for (const char* name : {"heap", "memory_limit", "data_claims", "outstanding_limit"}) {
@@ -49,22 +41,22 @@ TEST(Facts, of_bookies_know_their_quorums_from_who_writes) {
   BookieModel b = a;
   b.workload.name = "bk-bookie-b";
   b.workload.replicas = 3;
-  SegmentStoreModel writer;
-  writer.config.data.set("JAVA_OPTS", "-Dbookkeeper.bkEnsembleSize=4 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.ack.quorum.size=2");
-  const Facts facts = facts_of({&a, &b}, "bk", &writer);
+  const LedgerModel ledgers = {4, 3, 2, 0};
+  const Facts facts = facts_of({&a, &b}, "bk", {}, &ledgers);
   EXPECT_EQ(text(facts, "replicas"), "5");
   EXPECT_EQ(text(facts, "ensemble"), "4");
   EXPECT_EQ(text(facts, "spare"), "1");
   EXPECT_EQ(text(facts, "copies_alert"), "3");
   EXPECT_EQ(text(facts, "acknowledge_alert"), "2");
   EXPECT_NE(text(facts, "pods").find("(bk-bookie-a|bk-bookie-b)-[0-9]+"), std::string::npos);
-  EXPECT_FALSE(facts_of({&a, &b}, "bk", nullptr).contains("ensemble"));
+  EXPECT_FALSE(facts_of({&a, &b}, "bk", {}, nullptr).contains("ensemble"));
 }
 
 TEST(Facts, follow_the_threshold_of_the_bookies) {
   BookieModel model;
-  model.config.data.set("BK_diskUsageThreshold", "0.8");
-  const Facts facts = facts_of({&model}, "bk", nullptr);
+  EffectiveSettings settings;
+  settings.read_only_disk_usage = 0.8;
+  const Facts facts = facts_of({&model}, "bk", settings, nullptr);
   EXPECT_EQ(text(facts, "read_only_percent"), "80");
   EXPECT_EQ(text(facts, "disk_warning_percent"), "70");
 }

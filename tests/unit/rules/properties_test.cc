@@ -17,8 +17,8 @@ Decoding checked_properties(std::string text, Mode mode = Mode::hardened) {
   CompileOptions options;
   options.mode = mode;
   run.sources.push_back({"test.yaml", std::move(text)});
-  pvg::Run result = compiled(run.sources, options, run.diagnostics);
-  conclude(options, result, run.diagnostics);
+  static_cast<void>(compile({run.sources, options, run.diagnostics}));
+  finalize_diagnostics(options, run.diagnostics);
   return run;
 }
 
@@ -181,8 +181,8 @@ TEST(PropertyRules, NumbersWithUnitsAreTranslated) {
 }
 
 TEST(PropertyRules, ValuesInEveryGuiseTheServerTakes) {
-  EXPECT_TRUE(said(Product::pravega, "metrics.statistics.enable", " YES ").empty() ||
-              said(Product::pravega, "metrics.statistics.enable", " YES ").front().code == Code::blank_in_value);
+  EXPECT_TRUE(said(Product::pravega, "storage.appends.enable", " YES ").empty() ||
+              said(Product::pravega, "storage.appends.enable", " YES ").front().code == Code::blank_in_value);
   EXPECT_TRUE(said(Product::pravega, "storage.garbage.collection.attempts.max", "+3").empty());
   EXPECT_FALSE(said(Product::pravega, "storage.garbage.collection.attempts.max", "+-3").empty());
   EXPECT_FALSE(said(Product::pravega, "storage.garbage.collection.attempts.max", "0x3").empty());

@@ -1,0 +1,119 @@
+#include "commands/checks.h"
+
+#include <span>
+#include <string>
+#include <utility>
+
+#include "commands/overlay.h"
+#include "effective/server_rules.h"
+#include "graph/audit.h"
+#include "graph/images.h"
+#include "graph/pod_security.h"
+#include "resolve/lost_settings.h"
+#include "rules/bookie_autoscaling.h"
+#include "rules/links.h"
+#include "rules/metadata_rules.h"
+#include "rules/monitoring.h"
+#include "rules/operator_status.h"
+#include "rules/platform.h"
+#include "rules/rules.h"
+#include "rules/totals.h"
+#include "rules/zookeeper_clients.h"
+#include "survival/placement_rules.h"
+#include "survival/survival_assert.h"
+
+namespace pvg {
+
+namespace {
+
+// A check of new inputs never runs on the old side of a comparison, so that a user can always plan the way out of a bad configuration.
+enum class Inputs : std::uint8_t { all, new_only };
+
+template <typename Input>
+struct Check {
+  std::optional<Mode> mode;  // If it is not set, the check runs in both modes.
+  Inputs inputs;
+  void (*run)(const Input& in, const Compilation& c);
+};
+
+void check_assertions(const Run& run, const Compilation& compilation) {
+  if (!run.config.spec.assert_) return;
+  const bool has_only_zookeeper = run.program.pravega.empty() && run.program.bookkeeper.empty();
+  const auto subjects = has_only_zookeeper ? &survival::standalone_ensembles : &survival::stacks_of;
+  survival::check_promises(run.config, subjects(run.program, run.links, run.platform, run.model, run.graph), compilation.diagnostics);
+}
+
+void check_metadata(const DecodedInput& input, const Compilation& compilation) {
+  const CompileOptions& options = compilation.options;
+  check_metadata(input.program, input.mode, options.mode || input.config.spec.mode,
+                 !options.default_namespace.empty() || !value_or_empty(input.config.spec.namespace_).empty(), compilation.diagnostics);
+}
+
+void check_fields(const DecodedInput& input, const Compilation& compilation) {
+  check_rules(input.program, compilation.sources, input.mode, compilation.options.unknown_fields, compilation.diagnostics,
+              {.runs = compilation.options.runs, .one_node = input.platform.nodes == 1});
+}
+
+// clang-format off
+constexpr Check<DecodedInput> kResourceChecks[] = {
+    {{}, Inputs::all, check_metadata},
+    {{}, Inputs::all, check_fields},
+    {{}, Inputs::new_only, [](auto& in, auto& c) { check_directory_counts(in.program, c.diagnostics); }},
+    {Mode::operators, Inputs::new_only, [](auto& in, auto& c) { check_admission_by_status(in.program, c.diagnostics); }},
+};
+
+constexpr Check<LinkedInput> kLinkChecks[] = {
+    {{}, Inputs::all, [](auto& in, auto& c) { check_links(in.program, in.links, in.mode, c.diagnostics); }},
+    {Mode::operators, Inputs::all, [](auto& in, auto& c) { check_ignored_platform(in.config, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_platform(in.program, in.config, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_owner(in.program, in.config, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_digests(in.config, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_monitoring(in.program, in.config.spec, in.mode, c.diagnostics); }},
+    {Mode::hardened, Inputs::all,
+     [](auto& in, auto& c) { check_zookeeper_clients(in.program, in.links, in.platform.network_policies, c.diagnostics); }},
+    {Mode::hardened, Inputs::all,
+     [](auto& in, auto& c) { check_bookie_autoscaling(in.program, in.config, c.options.without_operator, c.diagnostics); }},
+};
+
+constexpr Check<Run> kObjectChecks[] = {
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_lost_settings(in.model, in.config, c.diagnostics); }},
+    {{}, Inputs::new_only, check_servers},
+    {{}, Inputs::new_only, check_overlay_edges},
+    {{}, Inputs::all, [](auto& in, auto& c) { audit(in.graph, in.mode, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pod_security(in.graph, in.config, in.platform, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pinned(in.config, in.graph, c.diagnostics); }},
+    {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_guards(in.platform, in.graph, c.diagnostics); }},
+    {{}, Inputs::all, [](auto& in, auto& c) { check_claims(in.program, in.platform, in.graph, in.mode, c.diagnostics); }},
+    {{}, Inputs::new_only, [](auto& in, auto& c) { survival::check_placement(in.config, in.platform, in.graph, c.diagnostics); }},
+    {{}, Inputs::new_only, check_assertions},
+};
+// clang-format on
+
+template <typename Input>
+void run_checks(std::span<const Check<Input>> checks, const Input& input, const Compilation& compilation) {
+  for (const Check<Input>& check : checks) {
+    if (check.mode.value_or(input.mode) == input.mode && (check.inputs == Inputs::all || !compilation.options.runs))
+      check.run(input, compilation);
+  }
+}
+
+}  // namespace
+
+void check_resources(const DecodedInput& input, const Compilation& compilation) {
+  run_checks<DecodedInput>(kResourceChecks, input, compilation);
+}
+
+void check_links(const LinkedInput& input, const Compilation& compilation) { run_checks<LinkedInput>(kLinkChecks, input, compilation); }
+
+void check_objects(const Run& run, const Compilation& compilation) { run_checks<Run>(kObjectChecks, run, compilation); }
+
+void check_servers(const Run& run, const Compilation& compilation) {
+  std::vector<std::string> names;
+  for (Overlay& overlay : overlays_of(run, compilation.options)) names.push_back(std::move(overlay.name));
+  const Document* config = run.config.spec.overlays ? run.config.document : nullptr;
+  effective::check_server_rules(
+      {run.program, run.links, run.config, run.platform, run.mode, std::move(names), config, compilation.diagnostics}, run.graph,
+      run.before_overlays ? &*run.before_overlays : nullptr);
+}
+
+}  // namespace pvg

@@ -1,0 +1,159 @@
+#include "commands/passes.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "commands/overlay.h"
+#include "components/components.h"
+#include "components/finish.h"
+#include "effective/rendered_servers.h"
+#include "graph/lint_text.h"
+#include "program/defaults.h"
+#include "program/documents.h"
+#include "program/lists.h"
+#include "program/settings.h"
+#include "resolve/resolve.h"
+#include "resources/spec_access.h"
+
+namespace pvg {
+
+namespace {
+
+// Hardened mode can omit the namespace, because its names resolve in any namespace. The upstream operators always write one.
+void assign_namespaces(DecodedInput& input, const CompileOptions& options) {
+  std::string name = options.default_namespace.empty() ? value_or_empty(input.config.spec.namespace_) : options.default_namespace;
+  if (name.empty() && input.mode == Mode::operators) name = "default";
+  const auto assign = [&](auto& object) {
+    if (object.namespace_.empty()) object.namespace_ = name;
+  };
+  std::ranges::for_each(input.program.config_maps, assign);
+  for_each_resource(input.program, assign);
+}
+
+Owners owners_of(const Run& run) {
+  Owners owners;
+  const std::optional<OwnerConfig>& given = run.config.spec.owner;
+  if (run.mode == Mode::hardened && !given && !run.config.spec.owner_references.value_or(false)) return owners;
+  for_each_resource(run.program, [&](const auto& resource) {
+    const Value& root = resource.document->root;
+    kube::OwnerReference& owner = owners[resource.document];
+    if (given && run.mode == Mode::hardened) {
+      owner = {value_or_empty(given->api_version), value_or_empty(given->kind), value_or_empty(given->name), value_or_empty(given->uid)};
+    } else {
+      owner = {std::string(root.text_at("apiVersion")), std::string(root.text_at("kind")), resource.name, resource.uid};
+    }
+  });
+  for (const BookkeeperResource& resource : run.program.bookkeeper) {
+    if (run.mode == Mode::operators) owners[resource.document].blocks_deletion = resource.spec.block_owner_deletion.value_or(true);
+  }
+  return owners;
+}
+
+// Only kpt needs to know which resources a resource depends on.
+Foundations foundations_of(const Run& run) {
+  Foundations out;
+  if (run.platform.tool != Tool::kpt) return out;
+  const auto add = [&](const auto& resource, const auto* below) {
+    if (below != nullptr) out.emplace(resource.document, below->document);
+  };
+  for (std::size_t i = 0; i < run.program.bookkeeper.size(); ++i) add(run.program.bookkeeper[i], run.links.bookkeeper[i].zookeeper);
+  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) {
+    add(run.program.pravega[i], run.links.pravega[i].bookkeeper);
+    add(run.program.pravega[i], run.links.pravega[i].zookeeper);
+  }
+  return out;
+}
+
+std::optional<DeploymentSettings> monitored_settings(const Run& run) {
+  const auto& wanted = run.platform.monitoring;
+  if (run.mode != Mode::hardened || (!wanted.pod_monitor && !wanted.rules && !wanted.dashboard)) return std::nullopt;
+  return effective::settings_of(run.program, run.graph);
+}
+
+// An overlay can change the settings that the monitoring objects depend on. The objects that it has edited itself stay as they are, and so
+// do all objects if it has moved a configuration out of sight.
+void update_monitoring(const DeploymentSettings& generated, Run& run) {
+  const DeploymentSettings settings = effective::settings_of(run.program, run.graph);
+  for (const auto list : {&DeploymentSettings::zookeeper, &DeploymentSettings::bookies, &DeploymentSettings::segment_stores,
+                          &DeploymentSettings::controllers}) {
+    if (!std::ranges::equal(generated.*list, settings.*list, {}, &EffectiveSettings::unread_sources, &EffectiveSettings::unread_sources))
+      return;
+  }
+  Graph current;
+  add_monitoring(resolve_monitoring(run.program, run.links, run.platform, run.model, settings), current);
+  std::map<std::tuple<const Document*, Component, Role>, kube::Object*> by_role;
+  for (Node& node : current.nodes) by_role[{node.origin, node.component, node.role}] = &node.object;
+  std::erase_if(run.graph.nodes, [&](const Node& node) {
+    return node.role >= Role::pod_monitor && node.overlaid.is_null() && !by_role.contains({node.origin, node.component, node.role});
+  });
+  for (Node& node : run.graph.nodes) {
+    if (node.role < Role::pod_monitor || !node.overlaid.is_null()) continue;
+    kube::Object& object = *by_role.at({node.origin, node.component, node.role});
+    metadata_of(object) = kube::metadata(node.object);
+    node.object = std::move(object);
+  }
+}
+
+}  // namespace
+
+std::vector<Document> parse(const Compilation& compilation, std::size_t begin, std::size_t end) {
+  std::vector<Document> documents;
+  for (std::size_t i = begin; i < std::min(end, compilation.sources.size()); ++i) {
+    read_with_settings(compilation.sources[i], static_cast<std::uint32_t>(i), documents, compilation.diagnostics);
+  }
+  return documents;
+}
+
+DecodedInput decode(std::vector<Document> documents, const Compilation& compilation) {
+  const auto& [sources, options, diagnostics] = compilation;
+  DecodedInput out;
+  out.documents = with_lists_opened(std::move(documents), sources, diagnostics);
+  out.config = read_render_config(sources, out.documents, diagnostics);
+  read_waivers(out.config, diagnostics);
+  out.mode = options.mode.value_or(out.config.spec.mode == "operator" ? Mode::operators : Mode::hardened);
+  out.platform = resolve_platform(out.config.spec);
+  const auto server = out.mode == Mode::hardened ? std::optional(out.platform.kubernetes) : std::nullopt;
+  out.program = decode_program(sources, out.documents, out.mode, options.unknown_fields, diagnostics, server);
+  assign_namespaces(out, options);
+  if (!out.program.has_resources() && !diagnostics.has_errors()) {
+    Diagnostic nothing;
+    nothing.code = Code::nothing_to_render;
+    nothing.message = "the input contains no PravegaCluster, BookkeeperCluster or ZookeeperCluster";
+    nothing.hint = sources.empty() ? "pass a file, a directory, or - for standard input" : "";
+    diagnostics.add(std::move(nothing));
+  }
+  return out;
+}
+
+LinkedInput link(DecodedInput input, const Compilation& compilation) {
+  Links links = link(input.program, input.mode, input.platform.cluster_domain, compilation.diagnostics, !input.platform.issuer.empty());
+  return {std::move(input), std::move(links)};
+}
+
+void apply_defaults(LinkedInput& input) {
+  for_each_resource(input.program, [&](auto& resource) { apply_defaults(resource, input.mode); });
+}
+
+ResolvedInput resolve(LinkedInput input) {
+  Model model = resolve(input.program, input.links, input.platform, input.mode);
+  return {std::move(input), std::move(model)};
+}
+
+Run build(ResolvedInput input, const Compilation& compilation) {
+  Graph graph = build_graph(input.model);
+  Run run{std::move(input), std::move(graph), {}};
+  const std::optional<DeploymentSettings> settings = monitored_settings(run);
+  if (settings) add_monitoring(resolve_monitoring(run.program, run.links, run.platform, run.model, *settings), run.graph);
+  if (run.mode == Mode::operators) {
+    own_claims(owners_of(run), run.graph);
+  } else {
+    finish(run.platform, owners_of(run), foundations_of(run), run.graph);
+  }
+  if (apply_overlays(run, compilation) && settings) update_monitoring(*settings, run);
+  return run;
+}
+
+}  // namespace pvg

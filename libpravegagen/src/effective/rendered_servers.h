@@ -1,0 +1,60 @@
+// Finds the servers in a graph, and computes their effective configuration on demand.
+#pragma once
+
+#include <list>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "effective/capacity.h"
+#include "effective/server_config.h"
+#include "graph/graph.h"
+#include "model/effective_settings.h"
+#include "program/link.h"
+
+namespace pvg::effective {
+
+// A configuration with the trees that it points into.
+struct RenderedServer {
+  std::list<Value> trees;
+  ServerConfig config;
+};
+
+class RenderedServers {
+ public:
+  explicit RenderedServers(const Graph& graph);
+
+  [[nodiscard]] std::vector<const Node*> workloads_of(const Document* resource, Component component) const;
+  // Returns nullopt if an overlay has replaced the server's container.
+  [[nodiscard]] std::optional<RenderedServer> read(const Node& workload);
+  [[nodiscard]] bool has_read(const Document* resource, Component component) const { return settings_.contains({resource, component}); }
+  [[nodiscard]] const EffectiveSettings& settings(const Document* resource, Component component);
+
+  // Returns the total of the StatefulSets, or nullopt if an overlay has removed a count.
+  [[nodiscard]] std::optional<std::int64_t> bookie_count(const Document* bookkeeper) const;
+  // `pravega` is null if the input does not contain the cluster that writes to the bookies.
+  [[nodiscard]] Capacity capacity_of(const Document* bookkeeper, const Document* pravega);
+  [[nodiscard]] Value segment_store_certificate(const Document* resource) const;
+  [[nodiscard]] bool has_policies() const { return has_policies_; }
+
+ private:
+  using Server = std::pair<const Document*, Component>;
+
+  std::map<std::tuple<std::string_view, std::string_view, std::string_view>, const Node*> sources_;  // By name, kind and namespace.
+  std::multimap<Server, const Node*> workloads_;
+  std::map<const Document*, const Node*> certificates_;
+  bool has_policies_ = false;
+  std::map<Server, EffectiveSettings> settings_;
+  std::map<const Document*, BookieDisks> disks_;
+  std::map<const Document*, LedgerWriters> writers_;
+};
+
+[[nodiscard]] DeploymentSettings settings_of(const Program& program, const Graph& graph);
+
+// Returns the capacity of the bookies of each PravegaCluster. It has no volumes if those bookies are not in the input.
+[[nodiscard]] std::vector<Capacity> capacities(const Program& program, const Links& links, const Graph& graph);
+
+}  // namespace pvg::effective
