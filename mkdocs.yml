@@ -36,14 +36,13 @@ nav:
       - Quickstart: tutorial.md
       - Connect an application: clients.md
       - Concepts and RenderConfig: concepts.md
-      - Production checklist: production.md
+      - Production checklist and sizing: production.md
       - Example gallery: examples/gallery/README.md
       - Playground: playground.md
   - Configuration:
-      - Sizing and fault tolerance: survival.md
+      - Environments: environments.md
       - Scheduling: scheduling.md
-      - Bookie storage: bookie-storage.md
-      - Long-term storage: storage.md
+      - Storage: storage.md
       - Networking: network.md
       - ServiceAccounts: service-accounts.md
       - Authentication and TLS: secrets.md
@@ -65,15 +64,9 @@ nav:
   - GitOps and CI:
       - Helm, Kustomize and other tools: integrations.md
       - Pull request checks and fleets: pull-requests.md
-      - Argo CD: argocd.md
-      - Flux: flux.md
+      - Argo CD and Flux: gitops.md
   - Migration:
       - From the upstream operators: migration.md
-  - Libraries:
-      - C and C++: embedding.md
-      - Go, Python and JavaScript: bindings.md
-      - Writing an operator: embedding-operators.md
-      - The object graph: object-graph.md
   - Reference:
       - CLI: cli.md
       - Commands and flags: commands.md
@@ -85,6 +78,11 @@ nav:
       - Mode differences: modes.md
       - Performance: performance.md
       - Changelog: CHANGELOG.md
-  - Development:
+  - Developer guide:
+      - C and C++: embedding.md
+      - Go, Python and JavaScript: bindings.md
+      - Writing an operator: embedding-operators.md
+      - The object graph: object-graph.md
       - Contributing: CONTRIBUTING.md
       - Architecture: architecture.md
+      - Design notes: design.md

@@ -94,7 +94,7 @@
     // `imagePullPolicy` of the controller and segment store containers.
     withImagePullPolicy(value):: { spec+: { pravega+: { image+: { pullPolicy: value } } } },
     // Pravega configuration properties, passed to each component that reads them as `-Dkey=value` in `JAVA_OPTS`.
-    withOptions(value):: { spec+: { pravega+: { options: value } } },
+    withOptions(value):: { spec+: { pravega+: { options: if 'sizeOptions' in self then self.sizeOptions + value else value } } },
     withOptionsMixin(value):: { spec+: { pravega+: { options+: value } } },
     // JVM arguments of the controllers.
     withControllerjvmOptions(value):: { spec+: { pravega+: { controllerjvmOptions: value } } },
@@ -768,7 +768,7 @@
   },
   // Settings for the target Kubernetes cluster and for rendering, shared by all custom resources in the input. Every field is optional.
   config:: {
-    new():: { apiVersion: 'pravegagen.io/v1alpha1', kind: 'RenderConfig', spec: {} },
+    new(name=null):: { apiVersion: 'pravegagen.io/v1alpha1', kind: 'RenderConfig', [if name != null then 'metadata']: { name: name }, spec: {} },
     // Rendering mode.
     withMode(value):: { spec+: { mode: value } },
     // Oldest Kubernetes version that the manifests must work on, as a quoted string such as `"1.31"`.

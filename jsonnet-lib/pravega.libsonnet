@@ -1,5 +1,5 @@
-// Jsonnet library for Pravega: constructors for the custom resources, size presets, and render(), which returns the generated
-// Kubernetes objects keyed by component and role.
+// Jsonnet library for Pravega: constructors for the custom resources, the sizes of `pravegagen init`, and render(), which returns the
+// generated Kubernetes objects keyed by component and role.
 //
 //   local pravega = import 'pravega.libsonnet';
 //   pravega.render([pravega.cluster.new('pravega') + pravega.cluster.withSegmentStoreReplicas(3), ...])
@@ -31,20 +31,22 @@ local below(value) =
   else if std.objectHas(value, 'apiVersion') && std.objectHas(value, 'kind') then [value]
   else std.flattenArrays([below(value[key]) for key in std.objectFields(value)]);
 
+local has(object, key) = std.objectHas(object, key) && object[key] != null;
+
 // known() returns a component's objects that have one of the roles in the group. added() returns the objects that you added under
 // other keys, which list() puts last.
 local known(objects, component, group) =
-  [below(objects[component][role]) for role in group if std.objectHas(objects, component) && std.objectHas(objects[component], role)];
+  [below(objects[component][role]) for role in group if has(objects, component) && has(objects[component], role)];
 local added(objects, component) =
-  if !std.member(components, component) then [below(objects[component])]
+  if !has(objects, component) || !std.member(components, component) then [below(objects[component])]
   else [below(objects[component][key]) for key in std.objectFields(objects[component]) if !std.member(roles, key)];
 
 local place(object) =
   (if std.objectHas(object.metadata, 'namespace') then object.metadata.namespace else '') + ' ' + object.metadata.name;
 
 local inOrder(objects) =
-  local clusters = if std.objectHas(objects, 'clusters') then objects.clusters else {};
-  local all = [objects] + [clusters[name] for name in std.objectFields(clusters)];
+  local clusters = if has(objects, 'clusters') then objects.clusters else {};
+  local all = [objects] + [clusters[name] for name in std.objectFields(clusters) if has(clusters, name)];
   std.flattenArrays(
     [
       std.sort(std.flattenArrays(std.flattenArrays([known(one, component, group) for one in all])), place)
@@ -55,6 +57,7 @@ local inOrder(objects) =
   );
 
 constructors {
+  init:: import 'init.libsonnet',
   sizes:: import 'sizes.libsonnet',
 
   // Renders the custom resources as one deployment and returns {controller: {deployment: ...}, ...}. An invalid resource raises a

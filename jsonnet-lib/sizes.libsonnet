@@ -1,5 +1,5 @@
-// Three size presets, each with a mixin for every kind: `cluster.new('p') + sizes.small.cluster`. Fields that you add after a mixin
-// override it. To define another size, follow these rules:
+// Three size presets, each with a mixin for every kind: `cluster.new('p') + sizes.small.cluster`. They never change, because clusters run
+// with them. For a new cluster, use init.libsonnet. To define another size, follow these rules:
 //
 //   memory     Heap plus direct memory must be at least 1 GiB below the memory limit, which leaves room for the JVM itself.
 //              The segment store cache uses direct memory, so direct memory must be 1 to 2 GiB larger than the cache.
@@ -14,9 +14,17 @@ local heap(heap, direct) = ['-Xms' + heap, '-Xmx' + heap, '-XX:MaxDirectMemorySi
 local claim(size) = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: size } } };
 local gibi(n) = '%d' % (n * 1024 * 1024 * 1024);
 
+local immutableOptions = ['pravegaservice.container.count', 'controller.container.count', 'controller.retention.bucket.count'];
+local droppedWarning =
+  'warning: these options of the size preset were replaced by defaults, and cannot change after the first start: %s. ' +
+  'For a new cluster, use withOptionsMixin instead of withOptions. For a running cluster, set them to the values that it has.';
+
 local size(s) = {
   cluster: {
     spec+: { pravega+: {
+      local options = if self.options == null then {} else self.options,
+      local dropped = [name for name in immutableOptions if !std.objectHas(options, name)],
+      assert dropped == [] || std.trace(droppedWarning % std.join(', ', dropped), true),
       controllerReplicas: s.controllers,
       controllerResources: memory(s.controller.cpu, s.controller.memory),
       controllerjvmOptions: ['-Xmx' + s.controller.heap],

@@ -124,6 +124,17 @@ func TestObjectsOfUsers(t *testing.T) {
 	})
 }
 
+func TestFileOfInit(t *testing.T) {
+	scenario(t, "steady", func(m *managed) {
+		file := must(pravegagen.Call(pravegagen.Request{Action: "init", Options: map[string]any{"size": "small", "namespace": m.namespace}}))
+		m.apply(string(file.Output))
+		m.allReady()
+		if policies := m.read("NetworkPolicy", ""); len(policies) < 4 {
+			m.Errorf("got %d NetworkPolicies, want one for each component", len(policies))
+		}
+	})
+}
+
 // Flux applies on the server side, where removing the last key of a map leaves null.
 func TestLastOptionIsRemoved(t *testing.T) {
 	scenario(t, "steady", func(m *managed) {

@@ -10,8 +10,10 @@ export interface Options {
   mode?: "hardened" | "operator" | null;
   /** Namespace for resources that do not set metadata.namespace. */
   namespace?: string;
-  /** Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value, and the value is YAML. */
+  /** Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value. The value is YAML, but a string field takes a number or a boolean as typed. */
   set?: string[];
+  /** Apply the settings of this environment of the RenderMatrix in the input. --set takes precedence over them. */
+  environment?: string;
   /** Oldest Kubernetes version that the manifests must support. If neither this option nor the RenderConfig sets it, the version is 1.28. */
   "kube-version"?: string;
   /** Tool that will apply the manifests. One of kubectl (default), argocd, flux, kpt, helm or applyset. */
@@ -32,7 +34,7 @@ export interface Options {
   claims?: boolean;
   /** Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests. */
   summary?: boolean;
-  /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. */
+  /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan stop a pod while others are not ready. */
   accept?: string[];
   /** Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource. */
   restart?: string[];
@@ -40,7 +42,7 @@ export interface Options {
   replace?: string[];
   /** Current time in UTC, such as 2026-01-02T03:04:05Z. It is used for timeouts and for the lastTransitionTime of conditions. */
   now?: string;
-  /** Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s. */
+  /** Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 200MB/s or 600MiB/s. */
   scale?: string;
   /** Also delete the generated PersistentVolumeClaims and the cluster's metadata in ZooKeeper. This cannot be undone. */
   "delete-data"?: boolean;
@@ -449,6 +451,10 @@ export interface Stage {
   /** The component that the stage changes. Empty if the stage affects several components. */
   component: string;
   risk: "none" | "rolling" | "disruptive" | "irreversible" | "data loss" | "forbidden";
+  /** True if an action cannot be undone, such as the expansion of a volume. Otherwise, it is omitted. */
+  irreversible?: boolean;
+  /** True if segment containers move to new segment stores. Otherwise, it is omitted. */
+  pausesClients?: boolean;
   /** True if the stage belongs to the option `replace`. Otherwise, it is omitted. */
   replacement?: boolean;
   notes: string[];
@@ -577,6 +583,10 @@ export interface StepEvent {
 }
 
 export interface ScaleAdvice {
+  /** The values for --set that apply the recommendation. */
+  settings: string[];
+  /** If a plan rejects the recommended counts, this is the reason, and settings is empty. */
+  rejection?: string;
   clusters: ClusterAdvice[];
 }
 

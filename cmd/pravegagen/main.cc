@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "capi/interface.h"
 #include "cli/command.h"
 #include "cli/messages.h"
 #include "cli/options.h"
@@ -28,12 +29,22 @@ struct CommandGroup {
 std::vector<CommandGroup> command_groups() {
   return {
       {"Everyday commands", {init_command, validate_command, render_command, apply_command, status_command, explain_command}},
-      {"Review commands", {diff_command, plan_command, lint_command, graph_command, images_command, verify_command, default_command}},
-      {"Lifecycle and migration commands", {teardown_command, guard_command, adopt_command, convert_command, explain_modes_command}},
-      {"Integration commands", {fn_command, parameters_command, schema_command, crd_command, jsonnet_command}},
-      {"Other commands", {completion_command, man_command, version_command}},
+      {"Review commands", {diff_command, plan_command, lint_command, graph_command, images_command}},
+      {"Lifecycle commands", {teardown_command, guard_command, adopt_command}},
+      {"Integration commands", {jsonnet_command, fn_command, schema_command, crd_command, completion_command, version_command}},
+      {"Rarely used commands", {verify_command, default_command, convert_command, explain_modes_command, parameters_command, man_command}},
   };
 }
+
+// The commands of Helm, kubectl and Kustomize that users try first, and their equivalents.
+constexpr std::pair<std::string_view, std::string_view> kEquivalents[] = {
+    {"create|deploy|install|rollback|scale|sync|update|upgrade", "edit the input if necessary, and run 'pravegagen apply FILE'"},
+    {"build|generate|show|template", "to print the manifests, run 'pravegagen render FILE'"},
+    {"delete|destroy|remove|uninstall", "run 'pravegagen teardown --apply FILE', which keeps the data"},
+    {"restart|rollout", "run 'pravegagen apply --restart=COMPONENT FILE'"},
+    {"describe|get|list", "run 'pravegagen status'"},
+    {"check|test", "run 'pravegagen validate FILE'"},
+};
 
 }  // namespace
 
@@ -102,6 +113,7 @@ int run(std::vector<std::string> words) {
   std::string name = words.front();
   words.erase(words.begin());
   if (name == "help" && !words.empty()) {
+    if (words.front() == "flags") return print(flags_help());
     name = words.front();
     words = {"--help"};
   }
@@ -117,6 +129,9 @@ int run(std::vector<std::string> words) {
       add_derived_options(command);
       return run_command(command, words);
     }
+  }
+  for (const auto& [others, advice] : kEquivalents) {
+    if (pvg::capi::has_word(others, name)) return usage_error("unknown command '" + name + "'; " + std::string(advice), "");
   }
   const std::string near = nearest_of(name, names);
   return usage_error("unknown command '" + name + "'" + (near.empty() ? near : "; did you mean '" + near + "'?"), "");

@@ -39,7 +39,7 @@ spec:
       service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: ip
       service.beta.kubernetes.io/aws-load-balancer-scheme: internal
     segmentStoreSvcAnnotations: *balancer
-    longtermStorage: {s3: {bucket: example-streams, region: eu-central-1, credentialsSecret: s3}}
+    longtermStorage: {s3: {bucket: my-streams, region: eu-central-1, credentialsSecret: s3}}
     options:
       pravegaservice.container.count: "8"
       controller.container.count: "8"

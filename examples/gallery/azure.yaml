@@ -18,7 +18,7 @@ metadata: {name: pravega, namespace: streams}
 spec:
   pravega:
     segmentStoreReplicas: 3
-    longtermStorage: {azure: {container: streams, endpoint: "https://example.blob.core.windows.net", credentialsSecret: storage}}
+    longtermStorage: {azure: {container: streams, endpoint: "https://mystreams.blob.core.windows.net", credentialsSecret: storage}}
     options:
       pravegaservice.container.count: "6"
       controller.container.count: "6"

@@ -26,7 +26,7 @@ metadata: {name: pravega, namespace: streams}
 spec:
   pravega:
     segmentStoreReplicas: 3
-    longtermStorage: {gcp: {bucket: example-streams, credentialsSecret: storage}}
+    longtermStorage: {gcp: {bucket: my-streams, credentialsSecret: storage}}
     options:
       pravegaservice.container.count: "6"
       controller.container.count: "6"

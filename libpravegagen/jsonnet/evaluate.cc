@@ -129,9 +129,15 @@ std::string quoted(std::string_view text) {
 
 }  // namespace
 
-Outcome evaluate(const std::string& name, const std::string& text, const Host& host) {
+Outcome evaluate(const std::string& name, const std::string& text, const Host& host, const std::vector<Parameter>& parameters) {
   if (!load_library()) return {false, kMissingLibrary};
-  return run(Vm(JSONNET(jsonnet_make)()), name, text, host);
+  const Vm vm(JSONNET(jsonnet_make)());
+  for (const Parameter& one : parameters) {
+    const auto bind_code = one.is_top_level ? JSONNET(jsonnet_tla_code) : JSONNET(jsonnet_ext_code);
+    const auto bind_string = one.is_top_level ? JSONNET(jsonnet_tla_var) : JSONNET(jsonnet_ext_var);
+    (one.is_code ? bind_code : bind_string)(vm.get(), one.name.c_str(), one.value.c_str());
+  }
+  return run(vm, name, text, host);
 }
 
 Outcome apply_overlays(const std::string& objects, const std::vector<std::string>& names, const Host& host) {

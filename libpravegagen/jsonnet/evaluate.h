@@ -23,6 +23,14 @@ using Importer = std::function<bool(const std::string& folder, const std::string
 // The text of std.native('pravegagen.render')(resources): resources as JSON to the map of objects as JSON, or what is wrong.
 using Renderer = std::function<bool(std::string_view resources, std::string& text)>;
 
+// An external variable or a top-level argument.
+struct Parameter {
+  bool is_top_level;
+  bool is_code;
+  std::string name;
+  std::string value;
+};
+
 struct Host {
   Importer import;
   Renderer render;
@@ -34,7 +42,8 @@ struct Outcome {
 };
 
 // The value of a program. A number that Jsonnet may have rounded (2^53 and beyond) is an error: it must be a string.
-[[nodiscard]] Outcome evaluate(const std::string& name, const std::string& text, const Host& host);
+[[nodiscard]] Outcome evaluate(const std::string& name, const std::string& text, const Host& host,
+                               const std::vector<Parameter>& parameters = {});
 
 // The objects with the overlays applied to them, in order. Each file is imported by its index, "0", "1", …, from the folder
 // kOverlayFolder; it is a function of the objects, or an object that is added to them.

@@ -23,6 +23,8 @@ TEST(Codes, EachIsInACase) {
     // These require a live cluster, so tests/simulation has them.
     if (facts.code == Code::foreign_object || facts.code == Code::still_used || facts.code == Code::retained_volumes) continue;
     if (facts.code == Code::terminating_claims) continue;
+    // Only a plan reports it, so the CLI case `environments` has it.
+    if (facts.code == Code::no_environment) continue;
     // It requires Jsonnet, so tests/cli/test_edges.py has it.
     if (facts.code == Code::broken_edge) continue;
     EXPECT_NE(all.find("[" + code_text(facts.code) + "]"), std::string::npos)

@@ -73,7 +73,7 @@ ONE_NODE = Deployment("2 bookies on one node", {BK: {**APACHE_BOOKIES, "replicas
 ALL_KINDS = Deployment("all kinds of objects", merged(HARDENED.specs, {
     ZK: {"tls": {"secretName": "zk-tls"}},
     PV: {"externalAccess": {"enabled": True, "type": "NodePort"},
-         "pravega": {"controllerReplicas": None, "longtermStorage": {"filesystem": {"nfs": {"server": "nfs.example.com", "path": "/pravega"}}},
+         "pravega": {"controllerReplicas": None, "longtermStorage": {"filesystem": {"nfs": {"server": "nas.example.com", "path": "/pravega"}}},
                      "options": {"bookkeeper.digest.password": "example"}}},
 }), ("networkPolicy={enabled: true, apiServer: [192.0.2.1/32]}", "monitoring={podMonitor: true, rules: true}",
      "autoscaling.controller={min: 2, max: 4}", "certManager={issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}"))

@@ -16,7 +16,8 @@ class Options(TypedDict, total=False):
     overlays: Optional[Callable[[Any, list[dict[str, str]]], Any]]
     mode: Optional[str]  #: Rendering mode, hardened (default) or operator. Hardened mode applies production defaults for security and availability. Operator mode renders the objects that the upstream operators create. This option overrides the RenderConfig. Allowed values: hardened, operator.
     namespace: Optional[str]  #: Namespace for resources that do not set metadata.namespace.
-    settings: Optional[Sequence[str]]  #: Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value, and the value is YAML.
+    settings: Optional[Sequence[str]]  #: Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value. The value is YAML, but a string field takes a number or a boolean as typed.
+    environment: Optional[str]  #: Apply the settings of this environment of the RenderMatrix in the input. --set takes precedence over them.
     kube_version: Optional[str]  #: Oldest Kubernetes version that the manifests must support. If neither this option nor the RenderConfig sets it, the version is 1.28.
     for_: Optional[str]  #: Tool that will apply the manifests. One of kubectl (default), argocd, flux, kpt, helm or applyset.
     owner_uid: Optional[Sequence[str]]  #: UID of the custom resource that owns the rendered objects. It is used in their ownerReferences. If the input has several custom resources, pass KIND=UID or KIND/NAME=UID for each.
@@ -27,11 +28,11 @@ class Options(TypedDict, total=False):
     old_settings: Optional[Sequence[str]]  #: Override a field of the previous input. The syntax is KIND[/NAME].path=value.
     claims: Optional[bool]  #: Also return the names, storage locations, ZooKeeper paths and addresses that each cluster needs exclusively.
     summary: Optional[bool]  #: Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests.
-    accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass.
+    accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan stop a pod while others are not ready.
     restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource.
     replace: Optional[Sequence[str]]  #: Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod.
     now: Optional[str]  #: Current time in UTC, such as 2026-01-02T03:04:05Z. It is used for timeouts and for the lastTransitionTime of conditions.
-    scale: Optional[str]  #: Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 600Mi/s.
+    scale: Optional[str]  #: Recommend replica counts instead of printing a plan. The target is a number of nodes, such as 9, or a write throughput, such as 200MB/s or 600MiB/s.
     delete_data: Optional[bool]  #: Also delete the generated PersistentVolumeClaims and the cluster's metadata in ZooKeeper. This cannot be undone.
     check_job: Optional[bool]  #: Print a smoke-test Job for each PravegaCluster instead of the status. The Job creates and deletes a test stream.
     survives: Optional[bool]  #: Analyze which failures the deployment tolerates.
@@ -382,6 +383,8 @@ class Stage(Record):
     title: str
     component: str  #: The component that the stage changes. Empty if the stage affects several components.
     risk: Literal["none", "rolling", "disruptive", "irreversible", "data loss", "forbidden"]
+    irreversible: Optional[bool]  #: True if an action cannot be undone, such as the expansion of a volume. Otherwise, it is omitted.
+    pausesClients: Optional[bool]  #: True if segment containers move to new segment stores. Otherwise, it is omitted.
     replacement: Optional[bool]  #: True if the stage belongs to the option `replace`. Otherwise, it is omitted.
     notes: list[str]
     actions: list[Action]
@@ -479,6 +482,8 @@ class StepEvent(Record):
 
 
 class ScaleAdvice(Record):
+    settings: list[str]  #: The values for --set that apply the recommendation.
+    rejection: Optional[str]  #: If a plan rejects the recommended counts, this is the reason, and settings is empty.
     clusters: list[ClusterAdvice]
 
 

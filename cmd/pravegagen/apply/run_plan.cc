@@ -1,5 +1,6 @@
 #include "apply/run_plan.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -37,9 +38,12 @@ using pvg::Value;
 // Unlike the output of `plan`, this text omits the shell commands and the rollback steps, which apply does not run.
 std::string plan_outline(const Value& plan, bool is_hook) {
   std::string out = at(plan, "stages").empty() ? "No changes are needed.\n" : "";
+  std::string summary = "\nSummary:\n";
   std::size_t number = 0;
   for (const Value& stage : items(at(plan, "stages"))) {
-    out += "\n" + std::to_string(++number) + ". " + pvg::printable(stage_heading(stage)) + "\n";
+    const std::string heading = std::to_string(++number) + ". " + pvg::printable(stage_heading(stage)) + "\n";
+    out += "\n" + heading;
+    summary += "  " + heading;
     for (const Value& note : items(at(stage, "notes"))) out += "  Note: " + pvg::printable(note.string()) + "\n";
     for (const std::string_view list : {"actions", "gates"}) {
       for (const Value& action : items(at(stage, list))) out += "  " + pvg::printable(action.text_at("what")) + "\n";
@@ -48,26 +52,48 @@ std::string plan_outline(const Value& plan, bool is_hook) {
   for (const Value& note : items(at(plan, "notes"))) {
     if (!is_hook || note.string() != pause_note(pvg::Tool::argocd)) out += "\nNote: " + pvg::printable(note.string()) + "\n";
   }
-  return number == 0 ? out : out + "\n";
+  return number == 0 ? out : out + summary + "\n";
+}
+
+// Returns the descriptor from which the user's answer can be read, or -1. If the input was piped, that is the controlling terminal.
+int keyboard_of(const Arguments& arguments) {
+  if (is_terminal(STDIN_FILENO)) return STDIN_FILENO;
+  const bool is_piped = arguments.operands.empty() || std::ranges::count(arguments.operands, "-") > 0;
+  if (!is_piped || !is_terminal(STDERR_FILENO)) return -1;
+  static const int terminal = open("/dev/tty", O_RDONLY | O_CLOEXEC);
+  return is_terminal(terminal) ? terminal : -1;
+}
+
+// Returns the most serious effect of the plan, or an empty string.
+std::string effect_of(const Value& plan, Risk highest) {
+  const auto has_flag = [&](std::string_view key) {
+    return std::ranges::any_of(items(at(plan, "stages")), [&](const Value& stage) { return stage.find(key) != nullptr; });
+  };
+  if (highest == Risk::data_loss) return "permanently deletes data";
+  if (highest == Risk::irreversible || has_flag("irreversible")) return "cannot be undone";
+  if (highest != Risk::none) return highest == Risk::rolling ? "restarts pods" : "is disruptive";
+  return has_flag("pausesClients") ? "briefly pauses clients" : "";
 }
 
 // Returns whether the user was asked. Throws Stopped unless the plan may run.
 bool confirm_plan(const Value& plan, const Arguments& arguments) {
   Risk highest = Risk::none;
   for (const Value& stage : items(at(plan, "stages"))) highest = std::max(highest, risk_of_stage(stage));
-  if (highest == Risk::none || arguments.has("yes")) return false;
-  const std::string effect = highest == Risk::rolling        ? "restarts pods"
-                             : highest == Risk::disruptive   ? "is disruptive"
-                             : highest == Risk::irreversible ? "cannot be undone"
-                                                             : "permanently deletes data";
-  if (!is_terminal(STDIN_FILENO)) {
+  const std::string effect = effect_of(plan, highest);
+  if (effect.empty() || arguments.has("yes")) return false;
+  const int keyboard = keyboard_of(arguments);
+  if (keyboard < 0 && highest == Risk::none) {
+    print_note("warning: the plan " + effect + "; it runs without confirmation, because there is no terminal and it stops no pod");
+    return false;
+  }
+  if (keyboard < 0) {
     throw Stopped(kDifferences,
                   "nothing was changed: the plan " + effect + ", and there is no terminal to ask for confirmation; to confirm, pass --yes");
   }
   const bool needs_word = highest == Risk::data_loss;
   print_messages("This plan " + effect + (needs_word ? ". To continue, type 'yes': " : ". Continue? [y/N] "));
   std::string line;
-  for (char c = 0; read(STDIN_FILENO, &c, 1) == 1 && c != '\n';) line += c;
+  for (char c = 0; read(keyboard, &c, 1) == 1 && c != '\n';) line += c;
   const std::string answer = pvg::lower_case(pvg::trim(line));
   if (answer != "yes" && (needs_word || answer != "y")) throw Stopped(kDifferences, "nothing was changed: the plan was not confirmed");
   return true;

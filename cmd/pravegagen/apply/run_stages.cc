@@ -116,7 +116,9 @@ pvg::Risk risk_of_stage(const pvg::Value& stage) {
 }
 
 std::string stage_heading(const pvg::Value& stage) {
-  return pvg::concat({stage.text_at("title"), " [", risk_label(risk_of_stage(stage)), "]"});
+  const std::string impact =
+      impact_label(risk_of_stage(stage), stage.find("irreversible") != nullptr, stage.find("pausesClients") != nullptr);
+  return pvg::concat({stage.text_at("title"), " [", impact, "]"});
 }
 
 Execution execution_of(const pvg::Value& plan) {

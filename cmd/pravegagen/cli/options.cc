@@ -9,6 +9,7 @@
 #include "cli/request.h"
 #include "cli/spelling.h"
 #include "cli/split_options.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -26,6 +27,10 @@ namespace {
 
 using pvg::capi::has_word;
 using pvg::capi::words_of;
+
+// The help of a command lists the first of these last, and only names the second.
+constexpr std::string_view kRareFlags = "argocd|hook|jobs|old-mode|shard";
+constexpr std::string_view kRareSharedFlags = "color|config|for|image-lock|jpath|kube-version|mode|overlay|owner-uid|unknown-fields";
 
 const OptionRow kFilenameOption = {"filename", "f", "FILE", "", "Input file or directory, as an alternative to a positional argument",
                                    true,       true};
@@ -184,8 +189,26 @@ std::string command_help(const Command& command) {
   if (!command.operands.empty()) out.append(" ").append(command.operands);
   for (std::size_t at = 0; (at = out.find(" | ", at)) != std::string::npos;) out.replace(at, 2, "\n   or: " + start);
   out.append("\n\n").append(wrapped(command.description)).append("\nOptions:\n");
-  for (const OptionRow& row : command.options) out += option_help(row);
+  std::string rare;
+  std::vector<std::string> shared;
+  for (const OptionRow& row : command.options) {
+    if (has_word(kRareSharedFlags, row.name) && command.name != "jsonnet") {
+      shared.push_back("--" + std::string(row.name));
+    } else {
+      (has_word(kRareFlags, row.name) ? rare : out) += option_help(row);
+    }
+  }
+  if (!rare.empty()) out += "\nRarely used options:\n" + rare;
+  if (!shared.empty())
+    out += "\nRendering flags, which 'pravegagen help flags' describes:\n  " + wrapped(pvg::join(shared, ", "), 2) + "\n";
   if (!command.examples.empty()) out.append("\nExamples:\n").append(command.examples);
+  return out;
+}
+
+std::string flags_help() {
+  std::string out =
+      wrapped("The commands that render an input share these flags. Pass the same values to each command.\n") + "\nOptions:\n";
+  for (const OptionRow& row : run_options({})) out += option_help(row);
   return out;
 }
 

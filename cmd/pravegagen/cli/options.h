@@ -29,6 +29,8 @@ class InvalidInput : public std::runtime_error {
 [[nodiscard]] std::chrono::seconds duration_option(const Arguments& arguments, std::string_view name);
 
 [[nodiscard]] std::string command_help(const Command& command);
+// Returns the text of `pravegagen help flags`.
+[[nodiscard]] std::string flags_help();
 
 // Wraps text to the width of the help. The first line starts at column `indent`, and later lines are indented to it. In a table row such as
 // "json  Description", continuation lines are aligned with the description.

@@ -65,6 +65,8 @@ Request request_of(const Arguments& arguments, std::string_view action) {
   for (const std::string& owner : arguments.list("owner-uid")) {
     if (!pvg::capi::is_owner_uid(owner)) throw UsageError("--owner-uid must be UID or KIND=UID, got '" + owner + "'");
   }
+  if (given.environment && arguments.has("fleet"))
+    throw UsageError("--environment cannot be used with --fleet, which covers all environments");
   Request request = pvg::capi::request_of(std::move(given));
   request.options.overlay = overlay_function(arguments);
   if (!action.empty()) request.format = format_of(arguments, action);
@@ -73,8 +75,9 @@ Request request_of(const Arguments& arguments, std::string_view action) {
 
 pravegagen::Result call(std::string_view action, Request request, const std::vector<pravegagen::Input>& inputs,
                         const std::vector<pravegagen::Input>& old, pvg::OldState state) {
-  request.old_state = state;
-  return perform(std::move(request), sources_of(inputs), sources_of(old), pvg::capi::action_of(action).run);
+  const pvg::capi::Action& known = pvg::capi::action_of(action);
+  request.old_state = pvg::capi::has_word(known.fields, "old") ? state : pvg::OldState::live;
+  return perform(std::move(request), sources_of(inputs), sources_of(old), known.run);
 }
 
 pravegagen::Result open_watch(Request request, const std::vector<pravegagen::Input>& inputs, pvg::Watched& watched) {

@@ -25,8 +25,8 @@ Command apply_command() {
           "Install or update a cluster to match the input, in a safe order",
           "Install or update a cluster to match the input. This command prints the kubectl context and the namespace, reads the live "
           "objects, shows the plan, and carries it out one stage at a time. It needs kubectl.\n\n"
-          "If a stage restarts pods, is disruptive or deletes data, the command asks for confirmation before it changes anything. Without "
-          "a terminal, pass --yes.\n\n"
+          "If a stage affects clients or cannot be undone, the command asks for confirmation before it changes anything. Without a "
+          "terminal, a plan that stops pods or deletes data needs --yes.\n\n"
           "If the command is interrupted, run it again. It continues from the current state of the cluster.\n\n"
           "Exit codes:\n"
           "  0  The cluster matches the input\n"

@@ -41,6 +41,8 @@ void take_parameter(const Json& parameter, Arguments& arguments) {
       throw UsageError("the plugin parameter 'mode' must be hardened or operator, got '" + mode + "'");
     }
     arguments.options.emplace("mode", mode);
+  } else if (name == "environment") {
+    if (const std::string value = parameter.value("string", ""); !value.empty()) arguments.options.emplace("environment", value);
   } else if (name == "settings") {
     const auto map = parameter.find("map");
     if (map == parameter.end() || !(map->is_object() || map->is_null())) throw UsageError("the plugin parameter 'settings' must be a map");
@@ -55,7 +57,7 @@ void take_parameter(const Json& parameter, Arguments& arguments) {
     std::ranges::replace(application, '_', '-');
     arguments.options.emplace("application", application.empty() ? "argocd" : application);
   } else {
-    throw UsageError("unknown plugin parameter '" + name + "'; the parameters are 'hookImage', 'mode' and 'settings'");
+    throw UsageError("unknown plugin parameter '" + name + "'; the parameters are 'environment', 'hookImage', 'mode' and 'settings'");
   }
 }
 

@@ -182,7 +182,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
   const std::string name = pvg::concat({arguments.value("application"), "-pravegagen"});
   std::vector<std::string> words = {"apply", "--yes", "--namespace=" + namespace_,
                                     pvg::concat({"--hook=", name, "@", pvg::checksum(rendered.output())})};
-  for (const std::string_view flag : {"mode", "unknown-fields"}) {
+  for (const std::string_view flag : {"environment", "mode", "unknown-fields"}) {
     if (arguments.has(flag)) words.push_back(pvg::concat({"--", flag, "=", arguments.value(flag)}));
   }
   for (const std::string& setting : request.settings) words.push_back("--set=" + setting);

@@ -34,11 +34,11 @@ int run_explain(const Arguments& arguments) {
 Command explain_command() {
   return {
       "explain",
-      "[KIND.]PATH | --survives [FILE]... | --why KIND/NAME PATH [FILE]...",
+      "[KIND.]PATH | CODE | --survives [FILE]... | --why KIND/NAME PATH [FILE]...",
       "Describe a field, trace a value, or analyze fault tolerance",
       "With a field path, describe that field and its type. The description includes any defaults, allowed values and "
       "subfields. The path can also name a field of an embedded Kubernetes type, or a configuration property of Pravega, BookKeeper or "
-      "ZooKeeper. You can also pass a property name by itself.\n\n"
+      "ZooKeeper. You can also pass a property name by itself, or a diagnostic code such as PVG1707.\n\n"
       "KIND is case-insensitive, and pk, bk and zk are short names for the three custom resources. If you omit KIND, the field is "
       "described for every kind that has it. If you omit the path, the kinds are listed.\n\n"
       "With --survives, analyze the fault tolerance of each Pravega deployment and each standalone ZooKeeper ensemble in the input. The "

@@ -21,10 +21,18 @@ Command jsonnet_command() {
           "The file can import the built-in library pravega.libsonnet. This library has constructors for the custom resources. Its "
           "pravega.render() function returns their Kubernetes manifests, which you can then patch by name. The options --mode, "
           "--namespace, --unknown-fields and --strict affect only pravega.render().\n\n"
-          "Other imports are restricted to the file's directory and the --jpath directories. Evaluation has a time limit and a memory "
-          "limit.\n",
-          {kJpathOption, kModeOption, library_option("namespace"), kUnknownFieldsOption, library_option("strict")},
-          "  pravegagen jsonnet cluster.jsonnet | pravegagen render\n"
+          "Other imports are restricted to the file's directory, the --jpath directories and those in JSONNET_PATH. Evaluation has a time "
+          "limit and a memory limit.\n",
+          {kJpathOption,
+           {"ext-str", "V", "NAME[=TEXT]", "", "Set an external variable. The default value is the environment variable NAME", true},
+           {"ext-code", "", "NAME[=CODE]", "", "Set an external variable to Jsonnet code", true},
+           {"tla-str", "A", "NAME[=TEXT]", "", "Pass a top-level argument. The default value is the environment variable NAME", true},
+           {"tla-code", "", "NAME[=CODE]", "", "Pass Jsonnet code as a top-level argument", true},
+           kModeOption,
+           library_option("namespace"),
+           kUnknownFieldsOption,
+           library_option("strict")},
+          "  pravegagen jsonnet --tla-str env=prod cluster.jsonnet | pravegagen apply -\n"
           "  pravegagen jsonnet -J vendor objects.jsonnet | kubectl apply -f -\n",
           run_jsonnet};
 }

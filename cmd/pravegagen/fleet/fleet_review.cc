@@ -6,6 +6,7 @@
 
 #include "cli/messages.h"
 #include "cli/options.h"
+#include "cli/request.h"
 #include "fleet/fleet_programs.h"
 #include "io/files.h"
 #include "io/inputs.h"
@@ -66,6 +67,7 @@ Arguments arguments_of(const Arguments& given, const Side& old, const FleetProgr
 
 int review_fleet(const Arguments& arguments, const Review& review) {
   if (!arguments.operands.empty()) throw UsageError("--fleet cannot be combined with other input files");
+  static_cast<void>(request_of(arguments));  // It rejects the flags that --fleet does not support.
   if (arguments.value("output", "text") != "text") throw UsageError("--fleet supports only text output");
   if (arguments.has("live") || arguments.has("from-cluster") || arguments.value("old") == "-")
     throw UsageError("--fleet can compare only with a directory: use --old=DIR instead of --live, --from-cluster or standard input");

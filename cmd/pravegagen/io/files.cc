@@ -13,6 +13,7 @@
 #include <memory>
 
 #include "io/platform.h"
+#include "text/utf8.h"
 
 namespace cli {
 
@@ -53,6 +54,13 @@ Failure read_all(int descriptor, std::string_view name, std::size_t limit, std::
   return std::nullopt;
 }
 
+Failure read_text(int descriptor, std::string_view name, std::size_t limit, std::string& text) {
+  Failure failure = read_all(descriptor, name, limit, text);
+  pvg::convert_utf16(text, limit);
+  if (text.size() <= limit && text.starts_with(pvg::kByteOrderMark)) text.erase(0, pvg::kByteOrderMark.size());
+  return failure;
+}
+
 Failure write_file(const std::string& path, std::string_view text) {
   const int descriptor = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
   if (descriptor < 0) return failure_text("write", path);
@@ -89,7 +97,7 @@ Failure replace_file(const std::string& path, std::string_view text) {
 Failure read_file(const std::string& path, std::size_t limit, std::string& text) {
   const int descriptor = open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return failure_text("read", path);
-  Failure failure = read_all(descriptor, path, limit, text);
+  Failure failure = read_text(descriptor, path, limit, text);
   close(descriptor);
   return failure;
 }

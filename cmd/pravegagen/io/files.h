@@ -23,7 +23,8 @@ using Failure = std::optional<std::string>;
 // Appends what is left in the descriptor to text; stops when text is longer than limit.
 [[nodiscard]] Failure read_all(int descriptor, std::string_view name, std::size_t limit, std::string& text);
 
-// Appends a file's bytes to text, likewise.
+// These two read a text as users save it: they convert UTF-16 to UTF-8, and remove a byte order mark. `text` must be empty.
+[[nodiscard]] Failure read_text(int descriptor, std::string_view name, std::size_t limit, std::string& text);
 [[nodiscard]] Failure read_file(const std::string& path, std::size_t limit, std::string& text);
 
 // Makes a new file; one that is there already is an error.

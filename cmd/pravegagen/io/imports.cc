@@ -48,7 +48,7 @@ bool read_import(const std::string& path, const std::string& name, Import& found
     return fail("the path is not a regular file", found);
   }
   found.text.clear();
-  const Failure failure = read_all(descriptor, name, PVG_INPUT_SIZE_LIMIT, found.text);
+  const Failure failure = read_text(descriptor, name, PVG_INPUT_SIZE_LIMIT, found.text);
   close(descriptor);
   if (failure) return fail(*failure, found);
   if (found.text.size() > PVG_INPUT_SIZE_LIMIT)
@@ -69,7 +69,7 @@ bool read_program(const std::string& path, Import& found) {
   found.path = path == "-" ? "<stdin>" : path;
   const int descriptor = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return fail(failure_text("read", found.path), found);
-  const Failure failure = read_all(descriptor, found.path, PVG_INPUT_SIZE_LIMIT, found.text);
+  const Failure failure = read_text(descriptor, found.path, PVG_INPUT_SIZE_LIMIT, found.text);
   close(descriptor);
   return !failure || fail(*failure, found);
 }

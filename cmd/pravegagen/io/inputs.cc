@@ -37,7 +37,7 @@ namespace {
 
 Failure add_stream(int descriptor, const std::string& name, Inputs& inputs) {
   std::string& text = inputs.texts.emplace_back();
-  Failure failure = read_all(descriptor, name, PVG_INPUT_SIZE_LIMIT, text);
+  Failure failure = read_text(descriptor, name, PVG_INPUT_SIZE_LIMIT, text);
   inputs.list.push_back({name, text});
   return failure;
 }
@@ -128,6 +128,7 @@ Failure read_all_files(const std::string& directory, Inputs& inputs) {
   std::vector<std::string> names;
   if (Failure failure = list_directory(directory, names)) return failure;
   for (const std::string& name : names) {
+    if (name.starts_with(".pravegagen")) continue;
     if (Failure failure = add_file(directory + "/" + name, inputs)) return failure;
   }
   return std::nullopt;

@@ -37,7 +37,7 @@ struct Inputs {
 // What --live names, and the operands, which may be left out.
 [[nodiscard]] Failure read_live_inputs(const Arguments& arguments, Inputs& live, Inputs& inputs);
 
-// Every file of a directory, whatever its name.
+// Reads every file of a directory, except the records that pravegagen writes there.
 [[nodiscard]] Failure read_all_files(const std::string& directory, Inputs& inputs);
 
 }  // namespace cli

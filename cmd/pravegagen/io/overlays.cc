@@ -2,15 +2,18 @@
 
 #include <unistd.h>
 
+#include <cstdlib>
 #include <set>
 #include <utility>
 
 #include "cli/messages.h"
+#include "cli/options.h"
 #include "cli/request.h"
 #include "evaluate.h"
 #include "io/files.h"
 #include "io/imports.h"
 #include "io/limited_process.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -39,6 +42,7 @@ bool render_resources(std::string_view resources, const Arguments& arguments, st
   // An overlay may call this, and must not be what is applied to what it gets.
   request.options.overlay = nullptr;
   request.options.overlays.clear();
+  request.options.environment.reset();
   const pravegagen::Result result = call("render", request, {{"<resources>", resources}});
   text = "the custom resources are invalid\n";
   static std::set<std::string, std::less<>> told;
@@ -52,14 +56,39 @@ bool render_resources(std::string_view resources, const Arguments& arguments, st
   return result.ok();
 }
 
-Evaluation evaluate_program(const Import& program, const Arguments& arguments) {
-  ImportFolders folders(arguments.list("jpath"));
+// As in the jsonnet command, a name without a value takes the value of that environment variable.
+std::vector<jsonnet::Parameter> parameters_of(const Arguments& arguments) {
+  std::vector<jsonnet::Parameter> out;
+  for (const std::string_view flag : {"ext-str", "ext-code", "tla-str", "tla-code"}) {
+    for (const std::string& word : arguments.list(flag)) {
+      const std::size_t equals = word.find('=');
+      const char* value = equals == std::string::npos ? std::getenv(word.c_str()) : word.c_str() + equals + 1;
+      if (value == nullptr || equals == 0)
+        throw UsageError(pvg::concat({"--", flag, " must be NAME=VALUE, or the name of an environment variable, got '", word, "'"}));
+      out.push_back({flag.starts_with("tla"), flag.ends_with("code"), word.substr(0, equals), value});
+    }
+  }
+  return out;
+}
+
+// Later directories take precedence, so --jpath overrides JSONNET_PATH, in which the first directory does.
+std::vector<std::string> search_path(const Arguments& arguments) {
+  std::vector<std::string> out = arguments.list("jpath");
+  const char* variable = std::getenv("JSONNET_PATH");
+  for (const std::string_view directory : pvg::split(variable == nullptr ? "" : variable, ':')) {
+    if (!directory.empty()) out.emplace(out.begin(), directory);
+  }
+  return out;
+}
+
+Evaluation evaluate_program(const Import& program, const std::vector<jsonnet::Parameter>& parameters, const Arguments& arguments) {
+  ImportFolders folders(search_path(arguments));
   folders.allow(folder_of(program.path));
   const auto import = [&](const std::string& folder, const std::string& name, Import& found) {
     return folders.import(folder, name, found);
   };
   const auto render = [&](std::string_view resources, std::string& text) { return render_resources(resources, arguments, text); };
-  pravegagen::jsonnet::Outcome outcome = pravegagen::jsonnet::evaluate(program.path, program.text, {import, render});
+  pravegagen::jsonnet::Outcome outcome = pravegagen::jsonnet::evaluate(program.path, program.text, {import, render}, parameters);
   return {outcome.ok, std::move(outcome.text)};
 }
 
@@ -92,9 +121,10 @@ pvg::OverlayFunction overlay_function(const Arguments& arguments) {
 }
 
 int print_jsonnet_value(const std::string& path, const Arguments& arguments) {
+  const std::vector<jsonnet::Parameter> parameters = parameters_of(arguments);
   Import program;
   if (!read_program(path, program)) return io_failure(program.text);
-  const Evaluation outcome = run_limited([&] { return evaluate_program(program, arguments); });
+  const Evaluation outcome = run_limited([&] { return evaluate_program(program, parameters, arguments); });
   if (!outcome.ok) {
     print_note(outcome.text);
     return kInvalidInput;

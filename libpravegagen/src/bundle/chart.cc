@@ -143,6 +143,8 @@ BundleFile values_schema(const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) add_schema(schema, split(entry.name, '.'), entry.schema);
   // Helm hands it down to charts within charts.
   add_schema(schema, {"global"}, Value::map({{"type", "object"}}));
+  // By convention, a parent chart uses this value as the condition of a dependency.
+  add_schema(schema, {"enabled"}, Value::map({{"type", "boolean"}}));
   std::string out;
   JsonWriter writer(out);
   write_in_order(writer, schema);

@@ -354,6 +354,7 @@ Request request_of(CallOptions given) {
   request.options.mode = mode_of(request.given.mode);
   request.options.old_mode = mode_of(request.given.old_mode);
   request.options.default_namespace = value_or_empty(request.given.namespace_);
+  request.options.environment = request.given.environment;
   request.options.strict = request.given.strict.value_or(false);
   request.options.claims = request.given.claims.value_or(false);
   request.options.overlays = value_or_empty(request.given.overlay);

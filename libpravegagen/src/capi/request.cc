@@ -9,8 +9,10 @@
 #include "capi/capi_result.h"
 #include "capi/interface.h"
 #include "catalog/masked_diagnostics.h"
+#include "program/render_matrix.h"
 #include "program/settings.h"
 #include "text/trim.h"
+#include "text/utf8.h"
 
 namespace pvg::capi {
 
@@ -58,6 +60,11 @@ pvg_status read_overlays(const pvg_options &known, pvg::CompileOptions &options)
   options.overlay = overlay_function(known.overlay, known.overlay_context);
   if (options.overlays.empty()) options.overlays.emplace_back();
   return PVG_OK;
+}
+
+TextList joined(TextList first, const TextList &second) {
+  first.insert(first.end(), second.begin(), second.end());
+  return first;
 }
 
 // Returns the time in the form of the option `now`.
@@ -119,9 +126,19 @@ pvg_status read_request(const pvg_options *given, Request &request) {
 
 pvg_status perform(Request &request, std::vector<Source> sources, std::vector<Source> old, pvg_result **result, const Perform &run) {
   Diagnostics problems;
-  sources = with_settings(std::move(sources), request.settings, problems);
+  for (std::vector<Source> *side : {&sources, &old}) {
+    for (Source &source : *side) convert_utf16(source.text, PVG_INPUT_SIZE_LIMIT);
+  }
+  const std::optional<std::string> &name = request.options.environment;
+  const TextList selected = name ? environment_settings(sources, 0, *name, nullptr, problems) : TextList();
+  const TextList settings = joined(selected, request.settings);
+  sources = with_settings(std::move(sources), settings, problems);
   request.source_count = sources.size();
-  for (Source &source : with_settings(std::move(old), request.old_settings, problems)) {
+  // A previous input without a matrix is treated as if it had the current one.
+  const bool has_old_input = name && !old.empty() && request.old_state == OldState::resources && !problems.has_errors();
+  const TextList old_settings =
+      joined(has_old_input ? environment_settings(old, sources.size(), *name, &selected, problems) : TextList(), request.old_settings);
+  for (Source &source : with_settings(std::move(old), old_settings, problems)) {
     if (source.has_settings()) source.settings_source += static_cast<std::uint32_t>(request.source_count);
     sources.push_back(std::move(source));
   }
@@ -131,7 +148,7 @@ pvg_status perform(Request &request, std::vector<Source> sources, std::vector<So
   } else if (const pvg_status status = run(request, *made); status != PVG_OK) {
     return status;
   }
-  if (!request.settings.empty() || !request.old_settings.empty()) {
+  if (!settings.empty() || !old_settings.empty()) {
     made->compiled.diagnostics = as_written(made->sources, made->compiled.diagnostics);
     made->sources = as_written(std::move(made->sources));
   }

@@ -10,6 +10,7 @@
 #include "graph/images.h"
 #include "graph/pod_security.h"
 #include "resolve/lost_settings.h"
+#include "resources/spec_access.h"
 #include "rules/bookie_autoscaling.h"
 #include "rules/links.h"
 #include "rules/metadata_rules.h"
@@ -54,10 +55,30 @@ void check_fields(const DecodedInput& input, const Compilation& compilation) {
               {.runs = compilation.options.runs, .one_node = input.platform.nodes == 1});
 }
 
+void check_environment(const DecodedInput& input, const Compilation& compilation) {
+  if (input.program.matrix == nullptr || compilation.options.environment) return;
+  compilation.diagnostics.add(diagnostic_at(*input.program.matrix, Severity::warning, Code::passed_over, {"kind"},
+                                            "no environment of this RenderMatrix is selected, so its settings are not applied",
+                                            "pass --environment=NAME"));
+}
+
+// An environment that relied on this field would share its namespace with the other environments.
+void check_default_namespace(const DecodedInput& input, const Compilation& compilation) {
+  const std::string& name = value_or_empty(input.config.spec.namespace_);
+  bool is_used = name.empty() || !compilation.options.default_namespace.empty() || !input.program.has_resources();
+  for_each_resource(input.program, [&](const auto& resource) { is_used = is_used || resource.namespace_ == name; });
+  if (is_used) return;
+  compilation.diagnostics.add(diagnostic_at(*input.config.document, Severity::warning, Code::ignored_value, {"spec", "namespace"},
+                                            "this namespace is not used, because each resource sets another metadata.namespace",
+                                            "remove this field, or remove metadata.namespace from the resources"));
+}
+
 // clang-format off
 constexpr Check<DecodedInput> kResourceChecks[] = {
     {{}, Inputs::all, check_metadata},
     {{}, Inputs::all, check_fields},
+    {{}, Inputs::all, check_environment},
+    {{}, Inputs::new_only, check_default_namespace},
     {{}, Inputs::new_only, [](auto& in, auto& c) { check_directory_counts(in.program, c.diagnostics); }},
     {Mode::operators, Inputs::new_only, [](auto& in, auto& c) { check_admission_by_status(in.program, c.diagnostics); }},
 };

@@ -31,16 +31,17 @@ using OverlayFunction = std::function<bool(const std::string& objects, const std
 struct CompileOptions {
   std::optional<Mode> mode;  // none: what the RenderConfig says, else hardened
   UnknownFields unknown_fields = UnknownFields::standard;
-  bool strict = false;                // every warning is an error
-  std::string default_namespace;      // for documents without one
-  std::optional<Mode> old_mode;       // of the input that this one is compared with; none: the mode of the new one
-  bool runs = false;                  // the input is what runs: whether the operators would take it is no question
-  bool claims = false;                // render says what the clusters take for themselves (graph/claims.h)
-  OverlayFunction overlay;            // none: overlays are an error
-  std::vector<std::string> overlays;  // They follow those of the RenderConfig. An empty name stands for the function itself.
-  std::vector<std::string> accepted;  // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
-  std::vector<std::string> restart;   // The components that a plan restarts, such as "segment-store".
-  std::vector<std::string> replace;   // The names of the pods that a plan replaces.
+  bool strict = false;                     // every warning is an error
+  std::string default_namespace;           // for documents without one
+  std::optional<std::string> environment;  // The selected environment of the RenderMatrix. Its settings are already in the sources.
+  std::optional<Mode> old_mode;            // of the input that this one is compared with; none: the mode of the new one
+  bool runs = false;                       // the input is what runs: whether the operators would take it is no question
+  bool claims = false;                     // render says what the clusters take for themselves (graph/claims.h)
+  OverlayFunction overlay;                 // none: overlays are an error
+  std::vector<std::string> overlays;       // They follow those of the RenderConfig. An empty name stands for the function itself.
+  std::vector<std::string> accepted;       // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
+  std::vector<std::string> restart;        // The components that a plan restarts, such as "segment-store".
+  std::vector<std::string> replace;        // The names of the pods that a plan replaces.
   // If it is set, settings that only the pravegagen operator can carry out are reported with this severity.
   std::optional<Severity> without_operator;
 };

@@ -23,7 +23,6 @@
 #include "plan/replacement.h"
 #include "plan/restart.h"
 #include "plan/rollout.h"
-#include "plan/scale_advice.h"
 #include "plan/server_jobs.h"
 #include "plan/teardown.h"
 #include "plan/volume_record.h"
@@ -32,6 +31,7 @@
 #include "printers/stage_workflow.h"
 #include "program/defaults.h"
 #include "program/kinds.h"
+#include "program/metadata.h"
 #include "resources/spec_access.h"
 #include "text/trim.h"
 
@@ -121,6 +121,27 @@ void add_rollout(const RolloutInput& input, FindingReports& reports, Stages& sta
   stages.expected = std::move(more.expected);
   stages.clusters = std::move(more.clusters);
   if (stages.blockers.empty()) stages.stages = std::move(more.stages);
+}
+
+bool removes_pods(const ObjectDifference& difference) {
+  const auto is_fewer = [](const FieldChange& field) {
+    return field.path == "spec.replicas" && field.before.kind() == Kind::integer && field.after.kind() == Kind::integer &&
+           field.after.integer() < field.before.integer();
+  };
+  return is_workload(difference.object) && (difference.kind == ChangeKind::removed || std::ranges::any_of(difference.fields, is_fewer));
+}
+
+// The base of a matrix is usually smaller than its environments, so a forgotten flag would scale a cluster down.
+std::optional<Blocker> missing_environment(const Run& run, const CompileOptions& options) {
+  if (run.program.matrix == nullptr || options.environment) return std::nullopt;
+  const std::string_view name = metadata_text(run.program.matrix->root, "name");
+  return Blocker{Risk::data_loss,
+                 Code::no_environment,
+                 concat({"RenderMatrix/", name.empty() ? "matrix" : name}),
+                 {},
+                 "the plan removes pods or PersistentVolumeClaims, but no environment is selected",
+                 "pass --environment=NAME",
+                 Location{run.program.matrix->source, locate(run.program.matrix->root, {"kind"}).span}};
 }
 
 // Blockers and notes quote addresses, which can contain credentials.
@@ -271,6 +292,11 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   check_restart(input, diagnostics);
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
+  if (std::optional<Blocker> blocker = missing_environment(now, options); blocker && !reports.accepts(blocker->name())) {
+    const bool deletes_claims = std::ranges::any_of(stages.stages, [](const Stage& stage) { return stage.risk >= Risk::irreversible; });
+    if (deletes_claims || std::ranges::any_of(input.differences, removes_pods))
+      stages.blockers.insert(stages.blockers.begin(), std::move(*blocker));
+  }
   if (old == OldState::live && stages.blockers.empty()) {
     add_records(input.after, input.state, stages);
     plan.records = record_volumes(input.after, input.state);
@@ -351,51 +377,17 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
     stages = teardown({objects, cluster_metadata(run, objects), delete_data, input_count < sources.size() ? &live : nullptr,
                        options.accepted, run.platform});
     stages.notes.insert(stages.notes.end(), notes.begin(), notes.end());
+    const std::optional<Blocker> blocker = missing_environment(run, options);
+    if (blocker && std::ranges::count(options.accepted, blocker->name()) == 0) {
+      stages.blockers.push_back(*blocker);
+      stages.stages.clear();
+    }
   }
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
-  return result;
-}
-
-CompileResult advise_scale(const std::vector<Source>& sources, const CompileOptions& options, std::string_view target,
-                           OutputFormat format) {
-  CompileResult result;
-  const std::optional<ScaleTarget> wanted = parse_scale_target(target);
-  if (!wanted) {
-    result.diagnostics.add({Code::unknown_question,
-                            Severity::error,
-                            {},
-                            {},
-                            "\"" + std::string(target) + "\" is not a valid scaling target",
-                            "specify a node count, such as 9, or a write throughput, such as 600Mi/s",
-                            {},
-                            false});
-    return result;
-  }
-  const Run run = compile({sources, options, result.diagnostics});
-  const Stacks stacks = result.diagnostics.has_errors() ? Stacks() : stacks_of(run);
-  if (stacks.empty() && !result.diagnostics.has_errors()) {
-    result.diagnostics.add({Code::promise_unclear,
-                            Severity::error,
-                            {},
-                            {},
-                            "scaling advice requires a PravegaCluster, but the input has none",
-                            "add the PravegaCluster to the input, together with its BookkeeperCluster and ZookeeperCluster",
-                            {},
-                            false});
-  }
-  finalize_diagnostics(options, result.diagnostics);
-  if (result.diagnostics.has_errors()) return result;
-  const std::vector<effective::Capacity> capacities = effective::capacities(run.program, run.links, run.graph);
-  const DeploymentSettings settings = effective::settings_of(run.program, run.graph);
-  std::vector<ScaleAdvice> advice;
-  for (std::size_t i = 0; i < stacks.size(); ++i) {
-    advice.push_back(scale_advice(stacks[i], settings.segment_stores[i].segment_containers, *wanted, capacities[i]));
-  }
-  result.output = format == OutputFormat::text ? advice_text(advice) : tree_text(advice_value(advice), format);
   return result;
 }
 

@@ -105,6 +105,8 @@ std::optional<std::int64_t> Capacity::write_rate() const {
   return static_cast<std::int64_t>(rate);
 }
 
+std::int64_t Capacity::disk_rate() const { return std::llround(static_cast<double>(kBookieRate) / bookie_share(*this)); }
+
 std::string write_rate_text(std::int64_t bytes_per_second) {
   return bytes_per_second < kMebi ? "less than 1 MiB/s" : "about " + std::to_string(bytes_per_second / kMebi) + " MiB/s";
 }

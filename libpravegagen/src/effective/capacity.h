@@ -1,5 +1,5 @@
 // How much space a bookie needs on each of its volumes, and which write rate the remaining space sustains.
-// docs/bookie-storage.md explains the formulas. Sizes are floating-point bytes, because products of the user's numbers can overflow.
+// docs/design.md explains the formulas. Sizes are floating-point bytes, because products of the user's numbers can overflow.
 #pragma once
 
 #include <cstdint>
@@ -46,6 +46,9 @@ struct LedgerWriters {
 [[nodiscard]] BookieDisks bookie_disks(const ServerConfig& bookie);
 [[nodiscard]] LedgerWriters ledger_writers(const ServerConfig& segment_store);
 
+// The bytes per second that a bookie is assumed to write: 80 % of a disk with 125 MB/s, which is the baseline of common cloud volumes.
+inline constexpr std::int64_t kBookieRate = 100'000'000;
+
 struct Capacity {
   BookieDisks disks;
   LedgerWriters writers;
@@ -61,6 +64,8 @@ struct Capacity {
   [[nodiscard]] bool lacks_compaction() const { return writers.containers > 1 && disks.compaction_seconds == 0; }
   // Returns the bytes of events per second for the whole cluster, or nullopt if the size of the ledger volumes is unknown.
   [[nodiscard]] std::optional<std::int64_t> write_rate() const;
+  // Returns the same rate for bookies that write kBookieRate, whatever the size of their volumes.
+  [[nodiscard]] std::int64_t disk_rate() const;
 };
 
 // Returns a text such as "about 70 MiB/s".

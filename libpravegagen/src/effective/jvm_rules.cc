@@ -144,6 +144,11 @@ void check_memory(const CheckedServer& server, const JavaFlags& flags) {
   if (!config.memory_limit) return;
   const GivenSizes given = given_sizes(flags);
   const Cause limit = server.cause_of_limit();
+  if (limit && *config.memory_limit < kMebi) {
+    return report(server.run, limit, server.harm(), Code::memory_sizes,
+                  "the memory limit is below 1 MiB, because the suffix m means thousandths of a byte and no suffix means bytes",
+                  "use the suffix Mi or Gi for the memory limit and the memory request, as in 512Mi");
+  }
   if (config.product == Product::zookeeper) return check_zookeeper_heap(server, given, limit);
   const Cause& cause = limit && (!given.cause || given.cause.route == Cause::Route::jvm_list) ? limit : given.cause;
   if (!cause) return;

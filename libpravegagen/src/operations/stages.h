@@ -22,7 +22,7 @@ enum class Risk : std::uint8_t {
   forbidden,     // The API server rejects the change, or the result would not work.
 };
 [[nodiscard]] std::string_view risk_text(Risk risk);
-// The risk as it is shown to people next to a stage title: "rolling update". JSON output uses risk_text.
+// The risk as it is shown to people: "rolling update". JSON output uses risk_text.
 [[nodiscard]] std::string_view risk_label(Risk risk);
 
 struct Stage {
@@ -34,7 +34,16 @@ struct Stage {
   std::vector<Action> gates;     // They follow the actions and wait for their effect.
   std::vector<Action> rollback;  // It is empty if the stage cannot be rolled back.
   bool is_replacement = false;   // The stage belongs to the option `replace`.
+  bool pauses_clients = false;   // No pod stops, but segment containers move.
+
+  // Makes the stage disruptive, and notes the reason.
+  void disrupt(std::string reason);
+  [[nodiscard]] bool has_irreversible_action() const;
+  [[nodiscard]] std::string impact() const;
 };
+
+// The label that people see next to a stage title. Approvals and workflows depend only on the risk, which describes the effect on pods.
+[[nodiscard]] std::string impact_label(Risk risk, bool is_irreversible, bool pauses_clients);
 
 // The state of an object that a script verifies before its first stage, because a script can run long after it was generated.
 struct Expected {

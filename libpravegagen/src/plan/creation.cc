@@ -35,7 +35,7 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
     stage.risk = std::max(stage.risk, Risk::rolling);
     protect_deleted_claims(workload, state);
   }
-  if (pods > wanted) stage.risk = std::max(stage.risk, Risk::disruptive);
+  if (pods > wanted) stage.disrupt("The new " + title_of(workload) + " has fewer replicas than there are pods, so it stops some.");
   ComparedObject set = workload;
   const std::int64_t count = is_ordered(set) ? wanted : adds_claims ? pods : std::max(pods, wanted);
   set.tree.find("spec")->set("replicas", count);

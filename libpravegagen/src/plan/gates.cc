@@ -131,8 +131,7 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
 
 void note_only_pod(const ComparedObject& workload, std::int64_t replicas, const RolloutState& state, Stage& stage) {
   if (workload.kind != "StatefulSet" || replicas != 1 || state.peers.count(peer_key(workload)) > 1) return;
-  stage.risk = std::max(stage.risk, Risk::disruptive);
-  stage.notes.push_back(title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
+  stage.disrupt(title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
 }
 
 std::vector<ReadyPods> remaining_peers(const ComparedObject& set, const RolloutState& state) {

@@ -127,13 +127,20 @@ class GroupPlanner {
     state_.out.stages.push_back(std::move(claims));
   }
 
-  static Risk risk_of(const Change& change) {
-    if (change.before == nullptr) return Risk::none;
-    if (fixed_change(*change.difference)) return Risk::disruptive;
-    const bool moves = change.after->kind == "Service" &&
-                       (changes_field(*change.difference, "spec.type") || changes_field(*change.difference, "spec.ports") ||
-                        changes_field(*change.difference, "spec.loadBalancerIP"));
-    return moves ? Risk::disruptive : Risk::none;
+  static void note_disruption(const Change& change, Stage& stage) {
+    if (change.before == nullptr) return;
+    const ObjectDifference& difference = *change.difference;
+    const auto removes_port = [](const FieldChange& field) {
+      return field.kind != ChangeKind::added && is_at_or_below(field.path, "spec.ports");
+    };
+    const bool moves =
+        change.after->kind == "Service" && (changes_field(difference, "spec.type") || changes_field(difference, "spec.loadBalancerIP") ||
+                                            std::ranges::any_of(difference.fields, removes_port));
+    if (fixed_change(difference)) {
+      stage.disrupt(title_of(*change.after) + " is deleted and created again, because an immutable field changes.");
+    } else if (moves) {
+      stage.disrupt("The address or a port of " + title_of(*change.after) + " changes, so its clients must reconnect.");
+    }
   }
 
   // Everything but workloads, in its order; what cannot be changed in place is taken away first.
@@ -144,7 +151,7 @@ class GroupPlanner {
     std::vector<Change> restored;
     if (group.component == Component::bookie) change_recovery_delay(group, stage);  // the ConfigMap says that it is still to be done
     for (const Change& change : group.supports) {
-      stage.risk = std::max(stage.risk, risk_of(change));
+      note_disruption(change, stage);
       const bool is_recreated = change.before != nullptr && fixed_change(*change.difference) == NewValue::recreate;
       if (is_recreated) stage.actions.push_back(steps::remove_for(*change.after));
       // A claim never shrinks, so there is no way back.
@@ -231,11 +238,17 @@ class GroupPlanner {
 
   void add_change(const Group& group, const Change& change, const WorkloadChange& what, bool is_stepwise, Stage stage) {
     const ComparedObject& after = *change.after;
-    stage.title = change_title(group_title(group.component, *group.origin), what, is_stepwise);
+    const std::string place = state_.peers.count(peer_key(after)) > 1 ? " in " + title_of(after) : "";
+    stage.title = change_title(group_title(group.component, *group.origin) + place, what, is_stepwise);
     if (what.pods) stage.risk = std::max(stage.risk, Risk::rolling);
     if (what.pods) note_only_pod(after, what.replicas_before.value_or(0), state_, stage);
-    const bool is_away = what.recreate && after.kind != "StatefulSet";  // whose pods stay
-    if ((what.shrinks() && !is_stepwise) || is_away) stage.risk = std::max(stage.risk, Risk::disruptive);
+    if (what.recreate && after.kind != "StatefulSet") stage.disrupt(title_of(after) + " is deleted with its pods, and created again.");
+    if (what.shrinks() && !is_stepwise) stage.disrupt("The clients of the removed pods must reconnect to the remaining ones.");
+    if (group.component == Component::segment_store && what.scales() && !what.shrinks() && what.replicas_before > 0) {
+      stage.pauses_clients = true;
+      stage.notes.emplace_back(
+          "Some segment containers move to the new segment stores. Their clients pause until they have started there.");
+    }
     // Servers whose number counts go back as they came: by a plan of their own.
     const bool is_resized = what.scales() && (group.component == Component::zookeeper || group.component == Component::bookie);
     const bool is_other_bookkeeper = names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);

@@ -35,15 +35,14 @@ class PodChecks {
     std::int64_t count = required.replicas.empty() ? 0 : required.replicas.front();
     for (const ReadyPods& peer : required.ready_pods) count += peer.replicas;
     if (is_ensemble && count == 2)
-      warn("A ZooKeeper ensemble of two members has no quorum while one of them restarts, so writes pause.", stage);
+      stage.disrupt("A ZooKeeper ensemble of two members has no quorum while one of them restarts, so writes pause.");
     if (!is_bookies(*set)) return;
     constexpr std::int64_t kDefaultOfPravega = 3;
     const std::optional<std::int64_t> size = ensemble_size(*set);
     required.ensemble_size = size.value_or(kDefaultOfPravega);
     if (size && count > 1 && count <= *size) {
-      warn(concat({"A ledger needs ", std::to_string(*size),
-                   " writable bookies, and there is no spare one, so writes pause while each bookie restarts."}),
-           stage);
+      stage.disrupt(concat({"A ledger needs ", std::to_string(*size),
+                            " writable bookies, and there is no spare one, so writes pause while each bookie restarts."}));
     }
   }
 
@@ -52,11 +51,6 @@ class PodChecks {
     if (const auto* patch = std::get_if<op::Patch>(&action.operation)) return patch->scales_down_to.has_value();
     const std::vector<std::int64_t>& counts = action.preconditions.replicas;
     return action.is<op::Change>() && !counts.empty() && counts.back() < counts.front();
-  }
-
-  static void warn(std::string note, Stage& stage) {
-    stage.risk = std::max(stage.risk, Risk::disruptive);
-    if (std::ranges::count(stage.notes, note) == 0) stage.notes.push_back(std::move(note));
   }
 
   [[nodiscard]] effective::ServerConfig running_config(const ComparedObject& set) const {
@@ -90,9 +84,11 @@ class PodChecks {
 void add_pod_checks(const RolloutInput& input, const LiveState& live, Stages& stages) {
   PodChecks checks(input, live);
   for (Stage& stage : stages.stages) {
-    for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
+    for (std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
       for (Action& action : *actions) checks.add(action, stage);
     }
+    Stage undone;  // A rollback does not wait for the other zones, so its preconditions do not show how many bookies there are.
+    for (Action& action : stage.rollback) checks.add(action, undone);
   }
 }
 

@@ -201,6 +201,8 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
   stage.risk = restart.risk;
+  if (!restart.certificates.empty())
+    stage.disrupt("Connections between the servers can fail until all of them have loaded the new certificate.");
   note_only_pod(workload, current_replicas(workload, state), state, stage);
   for (const ComparedObject* certificate : restart.certificates) {
     if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));

@@ -338,8 +338,8 @@ class RolloutPlanner {
     for (const ComparedObject* object : state_.gone) {
       const bool is_address = object->kind == "Service" || is_workload(*object);
       const bool opens_ports = object->kind == "NetworkPolicy" && !object->name.ends_with("-moving");
-      if (opens_ports && stage.notes.empty()) stage.notes.emplace_back("A pod without a NetworkPolicy accepts connections from every pod.");
-      stage.risk = std::max(stage.risk, is_address || opens_ports ? Risk::disruptive : Risk::none);
+      if (opens_ports) stage.disrupt("A pod without a NetworkPolicy accepts connections from every pod.");
+      if (is_address) stage.disrupt("Clients that still use a deleted Service or workload lose their connections.");
       stage.actions.push_back(has_pods(object) ? steps::remove_with_pods(*object) : steps::remove(*object));
       if (is_bookies(*object) && !has_pods(object)) stage.actions.back().preconditions.replicas = {0};
     }

@@ -78,7 +78,7 @@ class TeardownPlanner {
     Stage stage;
     stage.title = std::move(title);
     stage.component = components.size() == 1 ? component_text(components.front()) : std::string_view();
-    stage.risk = Risk::disruptive;
+    stage.disrupt("These servers stop, and their clients lose their connections.");
     const auto is_one = [&](const ComparedObject& object) {
       return std::find(components.begin(), components.end(), object.node->component) != components.end();
     };

@@ -99,7 +99,7 @@ std::string stages_script(const Stages& stages, std::string_view purpose) {
     const Stage& stage = stages.stages[i];
     const std::string number = std::to_string(i + 1);
     if (stage.risk == Risk::data_loss) last_loss = number;
-    titles += "  " + scripts::quoted(concat({stage.title, " [", risk_label(stage.risk), "]"})) + "\n";
+    titles += "  " + scripts::quoted(concat({stage.title, " [", stage.impact(), "]"})) + "\n";
     std::string body;
     for (const std::string& note : stage.notes) body += "say " + scripts::quoted("Note: " + note) + "\n";
     body += concat({printer.commands(stage.actions), printer.commands(stage.gates)});

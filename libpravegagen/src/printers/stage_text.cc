@@ -54,21 +54,26 @@ std::string stages_text(const Stages& stages) {
     out.append(blocker.path).append(blocker.path.empty() ? "" : ": ").append(blocker.message);
     out.append(" [").append(code_text(blocker.code)).append("]\n      Hint: ").append(blocker.hint).append("\n");
     if (blocker.risk == Risk::data_loss) {
-      out.append("      If you have already migrated the data, or accept losing it, pass --accept ").append(blocker.name()).append("\n");
+      out.append(blocker.code == Code::no_environment ? "      To use the base itself"
+                                                      : "      If you have already migrated the data, or accept losing it");
+      out.append(", pass --accept ").append(blocker.name()).append("\n");
     }
   }
   if (stages.blockers.empty() && stages.stages.empty()) out += "No changes are needed.\n";
+  std::string summary = "\nSummary:\n";
   for (std::size_t i = 0; i < stages.stages.size(); ++i) {
     const Stage& stage = stages.stages[i];
     if (!out.empty()) out += "\n";
-    out += std::to_string(i + 1) + ". " + stage.title + " [" + std::string(risk_label(stage.risk)) + "]\n";
+    const std::string heading = std::to_string(i + 1) + ". " + stage.title + " [" + stage.impact() + "]\n";
+    out += heading;
+    summary += "  " + heading;
     for (const std::string& note : stage.notes) out += "  Note: " + note + "\n";
     append_actions(out, "", stage.actions);
     append_actions(out, "", stage.gates);
     append_actions(out, "Rollback: ", stage.rollback);
   }
   for (const std::string& note : stages.notes) out += "\nNote: " + note + "\n";
-  return out;
+  return stages.stages.size() > 1 ? out + summary : out;
 }
 
 Value stages_value(const Stages& stages) {
@@ -94,6 +99,8 @@ Value stages_value(const Stages& stages) {
                                {"gates", value_of(stage.gates, stages, cache)},
                                {"rollback", value_of(stage.rollback, stages, cache)}}));
     if (stage.is_replacement) list.back().set("replacement", true);
+    if (stage.has_irreversible_action()) list.back().set("irreversible", true);
+    if (stage.pauses_clients) list.back().set("pausesClients", true);
   }
   return Value::map({{"blockers", Value(std::move(blockers))}, {"stages", Value(std::move(list))}, {"notes", value_of(stages.notes)}});
 }

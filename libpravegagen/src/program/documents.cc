@@ -25,6 +25,8 @@ namespace pvg {
 
 namespace {
 
+constexpr std::string_view kListHint = "put several resources into separate documents or into a List; in Jsonnet, use pravega.list([...])";
+
 const KnownKind* kind_named(std::string_view kind) {
   const auto found = std::find_if(kKnownKinds.begin(), kKnownKinds.end(), [&](const KnownKind& k) { return k.kind == kind; });
   return found == kKnownKinds.end() ? nullptr : &*found;
@@ -112,13 +114,18 @@ class Sorter {
 std::optional<TypeMeta> Sorter::type_of_document(DecodeContext& context) {
   const Value& root = context.document().root;
   if (!root.is_map()) {
-    context.error(Code::not_an_object, {}, "expected a Kubernetes object, got " + described(root, context));
+    context.error(Code::not_an_object, {}, "expected a Kubernetes object, got " + described(root, context),
+                  root.is_list() ? std::string(kListHint) : "");
     return std::nullopt;
   }
   for (const std::string_view key : {std::string_view("apiVersion"), std::string_view("kind")}) {
     const Value* value = root.find(key);
     if (value == nullptr || value->is_null() || (value->is_string() && value->string().empty())) {
-      context.error(Code::not_an_object, FieldPath() / key, "this field is required: every Kubernetes object needs apiVersion and kind");
+      const bool is_nested =
+          root.find("spec") == nullptr && root.find("metadata") == nullptr &&
+          std::ranges::any_of(root.members(), [](const Member& one) { return one.value.is_map() || one.value.is_list(); });
+      context.error(Code::not_an_object, FieldPath() / key, "this field is required: every Kubernetes object needs apiVersion and kind",
+                    is_nested ? std::string(kListHint) : "");
       return std::nullopt;
     }
     if (!value->is_string()) {
@@ -164,8 +171,7 @@ void Sorter::read_ours(const TypeMeta& type, DecodeContext& context) {
     return;
   }
   if (known->kind == kRenderMatrix.kind) {
-    context.warning(Code::passed_over, {"kind"},
-                    "this RenderMatrix is ignored: it is used only with `--fleet`, and it must be in its own file, named matrix.yaml");
+    program_.matrix = &context.document();
     return;
   }
   program_.documents.push_back(&context.document());

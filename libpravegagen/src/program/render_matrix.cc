@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "program/kinds.h"
+#include "program/lists.h"
 #include "schema/decode.h"
 #include "schema/value_text.h"
+#include "text/trim.h"
 #include "value/reader.h"
 
 namespace pvg {
@@ -13,7 +15,7 @@ namespace pvg {
 template <>
 const Table& table_of<MatrixEnvironment>() {
   static constexpr Field kFields[] = {
-      field<&MatrixEnvironment::name>("name", {.doc = "Name of the environment. It is also the name of its output directory.",
+      field<&MatrixEnvironment::name>("name", {.doc = "Name of the environment, for --environment and for its directory in a fleet.",
                                                .format = Format::object_name,
                                                .required = true}),
       field<&MatrixEnvironment::settings>(
@@ -32,28 +34,17 @@ const Table& table_of<RenderMatrixSpec>() {
   };
   static constexpr Table kTable{
       "RenderMatrix", kFields,
-      "Renders one input for several environments. `render --fleet` reads it from matrix.yaml in the input's directory."};
+      "Describes several environments of one input. --environment selects one. `render --fleet` renders all, if it is in matrix.yaml."};
   return kTable;
 }
 
-std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics) {
-  std::vector<Document> documents;
-  read_documents(source, 0, documents, diagnostics);
-  if (diagnostics.has_errors()) return {};
-  const bool is_one = documents.size() == 1 && documents.front().root.text_at("kind") == kRenderMatrix.kind &&
-                      documents.front().root.text_at("apiVersion") == api_version_of(kRenderMatrix);
-  if (!is_one) {
-    diagnostics.add({Code::unknown_kind,
-                     Severity::error,
-                     {},
-                     Location{0, {}},
-                     "this file must contain exactly one document, a RenderMatrix",
-                     "start the file with `apiVersion: " + api_version_of(kRenderMatrix) + "` and `kind: RenderMatrix`",
-                     {},
-                     false});
-    return {};
-  }
-  const Document& document = documents.front();
+namespace {
+
+bool is_render_matrix(const Value& root) {
+  return root.text_at("kind") == kRenderMatrix.kind && root.text_at("apiVersion") == api_version_of(kRenderMatrix);
+}
+
+std::vector<MatrixEnvironment> environments_of(const Document& document, const Source& source, Diagnostics& diagnostics) {
   DecodeContext context(document, source, Mode::hardened, UnknownFields::standard, diagnostics);
   RenderMatrixSpec spec;
   const Path root;
@@ -80,6 +71,60 @@ std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnost
   }
   if (diagnostics.has_errors()) environments.clear();
   return environments;
+}
+
+}  // namespace
+
+std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics) {
+  std::vector<Document> documents;
+  read_documents(source, 0, documents, diagnostics);
+  if (diagnostics.has_errors()) return {};
+  if (documents.size() != 1 || !is_render_matrix(documents.front().root)) {
+    diagnostics.add({Code::unknown_kind,
+                     Severity::error,
+                     {},
+                     Location{0, {}},
+                     "this file must contain exactly one document, a RenderMatrix",
+                     "start the file with `apiVersion: " + api_version_of(kRenderMatrix) + "` and `kind: RenderMatrix`",
+                     {},
+                     false});
+    return {};
+  }
+  return environments_of(documents.front(), source, diagnostics);
+}
+
+TextList environment_settings(const std::vector<Source>& sources, std::size_t first_source, const std::string& name,
+                              const TextList* fallback, Diagnostics& diagnostics) {
+  std::vector<Document> documents;
+  Diagnostics unreadable;
+  for (std::size_t i = 0; i < sources.size(); ++i) read_documents(sources[i], static_cast<std::uint32_t>(i), documents, unreadable);
+  if (unreadable.has_errors()) return {};  // The compiler reports these errors.
+  documents = with_lists_opened(std::move(documents), sources, unreadable);
+  std::erase_if(documents, [](const Document& document) { return !is_render_matrix(document.root); });
+  if (documents.empty() && fallback != nullptr) return *fallback;
+  if (documents.empty()) {
+    Diagnostic missing;
+    missing.code = Code::unknown_question;
+    missing.message = "the environment " + quoted(name) + " cannot be selected, because the input has no RenderMatrix";
+    missing.hint = "pass the directory that contains matrix.yaml, or add that file to the inputs";
+    diagnostics.add(std::move(missing));
+    return {};
+  }
+  Document& matrix = documents.back();
+  const Source& source = sources[matrix.source];
+  matrix.source += static_cast<std::uint32_t>(first_source);
+  DecodeContext context(matrix, source, Mode::hardened, UnknownFields::standard, diagnostics);
+  if (documents.size() > 1) context.error(Code::duplicate_object, {"kind"}, "the input contains more than one RenderMatrix", "merge them");
+  TextList names;
+  for (const MatrixEnvironment& environment : environments_of(matrix, source, diagnostics)) {
+    if (environment.name == name) return value_or_empty(environment.settings);
+    names.push_back(value_or_empty(environment.name));
+  }
+  if (!names.empty()) {
+    context.error(Code::unknown_question, {"spec", "environments"}, "this RenderMatrix has no environment named " + quoted(name),
+                  "select one of these: " + join(names, ", "), Point::key);
+  }
+  return {};
 }
 
 }  // namespace pvg

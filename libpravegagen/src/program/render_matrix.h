@@ -1,5 +1,4 @@
-// RenderMatrix, pravegagen.io/v1alpha1: the environments that one input is rendered for, each with what is set there. A
-// fleet reads it from the file matrix.yaml of a folder; in an ordinary run it has no effect.
+// A RenderMatrix lists the environments of one input, each with its settings. --environment selects one, and a fleet renders all.
 #pragma once
 
 #include <optional>
@@ -28,5 +27,10 @@ const Table& table_of<RenderMatrixSpec>();
 
 // The environments of the one RenderMatrix in the source; none when there is an error. No two have one name.
 [[nodiscard]] std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics);
+
+// Returns the settings of the named environment of the RenderMatrix in the sources. `first_source` is the index of the first source in
+// diagnostics. If the sources have no RenderMatrix, it returns `fallback`, or reports an error if that is null.
+[[nodiscard]] TextList environment_settings(const std::vector<Source>& sources, std::size_t first_source, const std::string& name,
+                                            const TextList* fallback, Diagnostics& diagnostics);
 
 }  // namespace pvg

@@ -9,6 +9,7 @@
 
 #include "catalog/secrets.h"
 #include "program/render_config_read.h"
+#include "program/typed_text.h"
 #include "value/reader.h"
 #include "value/value.h"
 
@@ -248,6 +249,7 @@ void read_with_settings(const Source& source, std::uint32_t index, std::vector<D
     }
     apply(*setting, source.settings_begin, own, unheard);
   }
+  for (Document& document : own) for_each_object(document.root, [&](Value& object) { quote_settings(object, source); });
   std::move(own.begin(), own.end(), std::back_inserter(documents));
 }
 

@@ -51,7 +51,7 @@ std::string differing_object(const ObjectDifference& difference) {
 std::string missing_approval(const Plan& plan, std::string_view rendered_digest, const std::vector<std::string>& given, Value& record) {
   std::vector<std::string> stages;
   for (const Stage& stage : plan.stages.stages) {
-    if (stage.risk != Risk::none) stages.push_back(concat({stage.title, " [", risk_label(stage.risk), "]"}));
+    if (stage.risk != Risk::none) stages.push_back(concat({stage.title, " [", stage.impact(), "]"}));
   }
   if (stages.empty()) return {};
   Value scope = approval_scope(plan, rendered_digest);

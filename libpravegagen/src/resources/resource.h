@@ -75,6 +75,7 @@ struct Program {
   std::vector<ZookeeperResource> zookeeper;
   std::vector<InputConfigMap> config_maps;
   const Document* render_config = nullptr;  // RenderConfig, undecoded
+  const Document* matrix = nullptr;         // RenderMatrix, undecoded
 
   // All that is ours, in the order of the input.
   std::vector<const Document*> documents;

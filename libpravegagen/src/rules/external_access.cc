@@ -46,6 +46,25 @@ std::string service_type_hint(const ServiceType& written, bool allows_cluster_ip
   return set_hint_at(written.path(), "NodePort") + " (or LoadBalancer)";
 }
 
+std::optional<std::string_view> store_variable(const PravegaResource& resource, std::string_view name) {
+  for (const Value& variable : items(value_or_empty(pravega_of(resource).segment_store_container_env))) {
+    if (variable.text_at("name") == name) return variable.text_at("value");
+  }
+  return std::nullopt;
+}
+
+// The manual's recipe for nodes without an ExternalIP appends the index of the pod to PUBLISHED_PORT.
+void check_published_ports(const PravegaResource& resource, const ExternalAccess& access, DecodeContext& context) {
+  const std::string_view port = store_variable(resource, "PUBLISHED_PORT").value_or("");
+  const std::size_t index = port.find("$(");
+  if (index == 0 || index == std::string_view::npos) return;
+  const std::int32_t first = value_or_empty(access.node_ports).segment_store.value_or(0);
+  if (std::string(port.substr(0, index)) + "0" == std::to_string(first) && pravega_of(resource).segment_store_replicas <= 10) return;
+  context.warning(Code::external_access_note, pravega_path<&PravegaSpec::segment_store_container_env>(),
+                  "PUBLISHED_PORT does not match the node port of every segment store, so clients cannot reach all of them",
+                  "use a nodePorts.segmentStore that ends in 0, its other digits in PUBLISHED_PORT, and at most ten segment stores");
+}
+
 }  // namespace
 
 // ExternalAccess.withDefaults.
@@ -163,10 +182,13 @@ void external_access(const PravegaResource& resource, DecodeContext& context) {
                            : path / row<&ExternalAccess::domain_name>().name,
                   "a DNS name cannot be used with NodePort: the segment stores would wait indefinitely for a load balancer",
                   "remove this field, or use the Service type LoadBalancer");
+  } else if (node_port && store_variable(resource, "K8_EXTERNAL_ACCESS") == "") {
+    check_published_ports(resource, access, context);  // The image's entry point then does not look up the address.
   } else if (node_port) {
     context.warning(
         Code::external_access_note, path / row<&ExternalAccess::type>().name,
-        "with NodePort, each node that runs a segment store needs an ExternalIP address, which the segment store advertises to clients");
+        "with NodePort, each node that runs a segment store needs an ExternalIP address, which the segment store advertises to clients",
+        "if the nodes have only internal addresses, see \"Nodes without an external address\" in the manual's page \"Networking\"");
   }
 }
 

@@ -51,7 +51,7 @@ void check_apache_version(const BookkeeperClusterSpec& spec, DecodeContext& cont
   const std::string hint = set_hint("version", kMaintainedBookkeeper);
   if (version.empty() || is_version_below(version, "4.17.0")) {
     context.error(Code::unsupported_version, path,
-                  (version.empty() ? "no version is set" : quoted(version) + " is not supported") +
+                  (version.empty() ? "no complete version is set" : quoted(version) + " is not supported") +
                       "; with the apache/bookkeeper image, spec.version must be a BookKeeper version, 4.17.2 or later",
                   hint);
   } else if (is_version_below(version, "4.17.2")) {

@@ -84,6 +84,24 @@ void cache_claim(const PravegaResource& resource, DecodeContext& context) {
           "this field has no effect: since Pravega 0.7.0 the cache is in memory");
 }
 
+// These are the values of sizing/starter.cc.
+void placeholders(const PravegaResource& resource, DecodeContext& context) {
+  const LongTermStorage& storage = value_or_empty(pravega_of(resource).longterm_storage);
+  const auto check = [&](const std::optional<std::string>& value, std::string_view placeholder, std::string_view type,
+                         std::string_view field) {
+    if (value != placeholder) return;
+    const FieldPath path = pravega_path<&PravegaSpec::longterm_storage>();
+    context.warning(Code::placeholder, (type == "nfs" ? path / "filesystem" : path) / type / field,
+                    "this value is the placeholder of `pravegagen init`; the location of long-term storage cannot change later",
+                    "replace it with your own location, and check the other fields of this storage");
+  };
+  check(value_or_empty(value_or_empty(storage.filesystem).nfs).server, "nfs.example.com", "nfs", "server");
+  check(value_or_empty(storage.s3).bucket, "example-streams", "s3", "bucket");
+  check(value_or_empty(storage.gcp).bucket, "example-streams", "gcp", "bucket");
+  check(value_or_empty(storage.azure).endpoint, "https://example.blob.core.windows.net", "azure", "endpoint");
+  check(value_or_empty(storage.hdfs).uri, "hdfs://namenode.example.com:8020/", "hdfs", "uri");
+}
+
 void storage(const PravegaResource& resource, DecodeContext& context) {
   const LongTermStorage& storage = value_or_empty(pravega_of(resource).longterm_storage);
   const std::array given = {storage.filesystem.has_value(), storage.ecs.has_value(),   storage.hdfs.has_value(), storage.custom.has_value(),

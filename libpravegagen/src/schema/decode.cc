@@ -152,8 +152,12 @@ std::string joining_hint(std::string_view name, const Value& list, const Path& p
 // YAML reads `version: 0.10` as a number. Quotes are not enough there, because a version has three numbers.
 std::string string_hint(const Field& row, const Value& value, const Path& path, const DecodeContext& context) {
   if (value.is_list()) return joining_hint(row.name, value, path, context);
-  if (row.facts.format == Format::version && value.kind() == Kind::number)
-    return set_hint_at(path.own(), yaml_string(written_text(value, context) + ".0"));
+  if (row.facts.format == Format::version && value.kind() == Kind::number) {
+    const std::string written = written_text(value, context);
+    // Every minor version of Pravega has a usable release .0, but those of BookKeeper do not.
+    return written.starts_with("0.") ? set_hint_at(path.own(), yaml_string(written + ".0"))
+                                     : "set the complete version, with three numbers";
+  }
   return quoting_hint(value, path.own(), context, row.facts.secret);
 }
 

@@ -145,8 +145,12 @@ std::string demand_text(const Demand& demand) {
   for (const Containers& one : demand.containers) {
     line("segment containers",
          std::to_string(one.count) + " in PravegaCluster \"" + one.cluster + "\" (immutable; segment stores beyond this number are idle)");
-    if (one.write_rate)
-      line("sustained writes", effective::write_rate_text(*one.write_rate) + " fit on the bookies' volumes (disk speed is not considered)");
+    if (const std::optional<std::int64_t> rate = one.capacity.write_rate()) {
+      line("sustained writes", *rate < one.capacity.disk_rate()
+                                   ? effective::write_rate_text(*rate) + ", limited by the size of the bookies' volumes"
+                                   : effective::write_rate_text(one.capacity.disk_rate()) + " with all bookies up, if each writes " +
+                                         std::to_string(effective::kBookieRate / 1'000'000) + " MB/s");
+    }
   }
   return out;
 }
@@ -155,7 +159,8 @@ Value demand_value(const Demand& demand) {
   Value::List clusters;
   for (const Containers& one : demand.containers) {
     clusters.push_back(Value::map({{"name", one.cluster}, {"segmentContainers", one.count}}));
-    if (one.write_rate) clusters.back().set("writeBytesPerSecond", *one.write_rate);
+    if (const std::optional<std::int64_t> rate = one.capacity.write_rate())
+      clusters.back().set("writeBytesPerSecond", std::min(*rate, one.capacity.disk_rate()));
   }
   return Value::map({{"cpu", Quantity::parse(std::to_string(demand.milli_cpu) + "m")->text()},
                      {"memory", Quantity::of_bytes(demand.memory).text()},

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "effective/capacity.h"
 #include "resources/resource.h"
 #include "value/value.h"
 
@@ -15,7 +16,7 @@ namespace pvg {
 struct Containers {
   std::string cluster;  // of Pravega
   std::int64_t count = 0;
-  std::optional<std::int64_t> write_rate = {};  // The bytes per second that the bookies' volumes sustain.
+  effective::Capacity capacity = {};
 };
 
 struct Demand {

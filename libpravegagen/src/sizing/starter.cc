@@ -25,16 +25,17 @@ $marks To describe a field, run "pravegagen explain KIND.spec.FIELD".
 #   pravegagen render FILE | kubectl apply --server-side -f -
 #   pravegagen status --wait=15m -f FILE
 
-# RenderConfig describes the target Kubernetes cluster. Only pravegagen reads it; it is not applied to the cluster.
+# RenderConfig describes the target Kubernetes cluster. The pravegagen command and the operator read it.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen$namespace}
 spec:
-$namespace$platform  ipFamilies: [IPv4]   # The servers do not support IPv6.
+$platform  ipFamilies: [IPv4]   # The servers do not support IPv6.
 $policies---
 # $zookeeper_role
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
-metadata: {name: $zookeeper_name}
+metadata: {name: $zookeeper_name$namespace}
 spec:
   image: {repository: $zookeeper_image, tag: $zookeeper_version}
   replicas: $members
@@ -56,13 +57,13 @@ constexpr std::string_view kStarterPravega = R"(  persistence: {spec: {resources
 # BookKeeper stores recent writes until Pravega has moved them to long-term storage.
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster
-metadata: {name: $bookkeeper_name}
+metadata: {name: $bookkeeper_name$namespace}
 spec:
   image: {imageSpec: {repository: $bookkeeper_image, pullPolicy: IfNotPresent}}
   version: $bookkeeper_version   # The image tag.
   replicas: $bookies
 $racks  resources: {requests: {cpu: $bookie_cpu, memory: $bookie_memory}, limits: {memory: $bookie_memory}}
-$bookie_java  storage:   # Each volume uses the default StorageClass unless you set its storageClassName.
+$bookie_java$bookie_metrics  storage:   # Each volume uses the default StorageClass unless you set its storageClassName.
     journalVolumeClaimTemplate: {accessModes: [ReadWriteOnce], resources: {requests: {storage: $journal}}}
     ledgerVolumeClaimTemplate: {accessModes: [ReadWriteOnce], resources: {requests: {storage: $ledgers}}}
     indexVolumeClaimTemplate: {accessModes: [ReadWriteOnce], resources: {requests: {storage: $index}}}
@@ -70,7 +71,7 @@ $bookie_java  storage:   # Each volume uses the default StorageClass unless you 
 # Controllers manage streams. Segment stores serve reads and writes.
 apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
-metadata: {name: $pravega_name}
+metadata: {name: $pravega_name$namespace}
 spec:
   version: $version   # The image tag.
 $security  pravega:
@@ -79,7 +80,7 @@ $security  pravega:
     controllerResources: {requests: {cpu: $controller_cpu, memory: $controller_memory}, limits: {memory: $controller_memory}}
     segmentStoreReplicas: $stores
     segmentStoreResources: {requests: {cpu: $store_cpu, memory: $store_memory}, limits: {memory: $store_memory}}
-$store_java    options:
+$store_java$pravega_metrics    options:
       # The number of segment containers, which are distributed across the segment stores. It cannot change after the first start.
       # Segment stores beyond this number are idle, so set it to at least the largest number of segment stores that you expect.
       pravegaservice.container.count: "$containers"
@@ -154,6 +155,8 @@ constexpr SizeRow kSizeRows[] = {
     {"bookie_memory", {"896Mi", "2Gi", "4Gi"}},
     // By itself a quarter of the limit is heap, too little of so small a one for a bookie's tables of what is not on disk yet.
     {"bookie_java", {"  jvmOptions: {memoryOpts: [-Xmx384m, \"-XX:MaxDirectMemorySize=256m\"]}\n", "", ""}},
+    {"bookie_metrics", {"", "", "  metrics: {provider: prometheus}   # Enabling metrics later restarts the pods.\n"}},
+    {"pravega_metrics", {"", "", "    metrics: {provider: prometheus}\n"}},
     {"journal", {"4Gi", "20Gi", "50Gi"}},
     {"ledgers", {"4Gi", "50Gi", "200Gi"}},
     {"index", {"1Gi", "5Gi", "20Gi"}},
@@ -198,7 +201,7 @@ constexpr std::array kStorages = {
     Storage{"s3", R"(      # FILL IN: an existing bucket, its region, and a Secret with access keys for the bucket. To create the Secret:
       #   kubectl create secret generic s3 --from-literal=ACCESS_KEY_ID=… --from-literal=SECRET_KEY=…
       # For an S3-compatible service other than Amazon S3, also set endpoint, for example to https://objects.example.com.
-      s3: {bucket: example-streams, region: eu-central-1, credentialsSecret: s3}
+      s3: {bucket: example-streams, region: $region, credentialsSecret: s3}
 )"},
     Storage{
         "azure",
@@ -250,6 +253,7 @@ Words words_of(std::size_t size, std::string_view storage) {
   Words words;
   for (const SizeRow& row : kSizeRows) words.set(row.word, row.values[size]);
   words.set("storage", storage);
+  words.set("region", "eu-central-1");
   words.set("failure", "node");
   words.set("sharing", " Different components share nodes.");
   words.set("zookeeper_role", "ZooKeeper stores the metadata of BookKeeper and Pravega.");
@@ -277,6 +281,9 @@ void spread(const std::vector<std::string_view>& zones, std::size_t bookies_in_e
                 "  assert: {survives: {zones: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n");
   words.set("racks", "  rackAwareness: {zones: " + list + "}   # The replicas of an entry are stored in different zones.\n");
   words.set("bookies", std::to_string(zones.size() * bookies_in_each));
+  // The name of an AWS zone is that of its region and one letter.
+  const std::string_view region = zones.front().substr(0, zones.front().size() - 1);
+  if (std::ranges::count(region, '-') >= 2 && region.back() >= '1' && region.back() <= '9') words.set("region", yaml_string(region));
   words.set("copies", "2");
   words.set("failure", "zone");
 }
@@ -318,7 +325,7 @@ void check_starter_names(const StarterChoice& choice, Diagnostics& diagnostics) 
 }
 
 void set_starter_names(const StarterChoice& choice, Words& words) {
-  words.set("namespace", choice.namespace_.empty() ? "" : "  namespace: " + yaml_string(choice.namespace_) + "\n");
+  words.set("namespace", choice.namespace_.empty() ? "" : ", namespace: " + yaml_string(choice.namespace_));
   for (const std::string part : {"zookeeper", "bookkeeper", "pravega"}) {
     const bool is_main = part == "pravega" || part == choice.only;
     words.set(part + "_name", choice.name.empty() ? part : yaml_string(std::string(choice.name) + (is_main ? "" : "-" + part)));

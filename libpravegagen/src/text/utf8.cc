@@ -116,4 +116,26 @@ std::string with_valid_utf8(std::string_view text) {
   return out;
 }
 
+void convert_utf16(std::string& text, std::size_t limit) {
+  const bool is_big_endian = text.starts_with("\xFE\xFF");
+  if ((!is_big_endian && !text.starts_with("\xFF\xFE")) || text.size() % 2 != 0 || text.size() > limit) return;
+  const auto unit_at = [&](std::size_t at) -> std::uint32_t {
+    const auto byte = [&](std::size_t index) { return std::uint32_t{static_cast<unsigned char>(text[at + index])}; };
+    return at == text.size() ? 0 : (byte(is_big_endian ? 0 : 1) << 8U) | byte(is_big_endian ? 1 : 0);
+  };
+  const auto is_low_surrogate = [](std::uint32_t unit) { return unit >= 0xDC00 && unit < 0xE000; };
+  std::string out;
+  for (std::size_t at = 2; at < text.size(); at += 2) {
+    std::uint32_t point = unit_at(at);
+    if (point == 0 || is_low_surrogate(point)) return;  // A NUL indicates UTF-32.
+    if (point >= 0xD800 && point < 0xDC00) {
+      at += 2;
+      if (!is_low_surrogate(unit_at(at))) return;
+      point = 0x10000 + ((point - 0xD800) << 10U) + (unit_at(at) - 0xDC00);
+    }
+    append_utf8(out, point);
+  }
+  text = std::move(out);
+}
+
 }  // namespace pvg

@@ -83,16 +83,11 @@ std::string cluster_heading(const Topology& topology) {
   return {};
 }
 
-// A volume expansion disrupts nothing, so the risk of its stage does not show that it is permanent.
-std::string permanence_badge(const Stage& stage) {
-  const bool is_permanent =
-      stage.risk == Risk::none && std::ranges::any_of(stage.actions, [](const Action& action) {
-        const op::Manifests* manifests = action.manifests();
-        const auto is_claim = [](const Value& manifest) { return manifest.text_at("kind") == "PersistentVolumeClaim"; };
-        return action.is_irreversible &&
-               (manifests == nullptr ? action.object.kind == "PersistentVolumeClaim" : std::ranges::any_of(manifests->objects, is_claim));
-      });
-  return is_permanent ? " <span class=\"badge warning\">cannot be undone</span>" : "";
+std::string impact_badge(const Stage& stage) {
+  const Risk risk = std::max(stage.risk, stage.has_irreversible_action() ? Risk::irreversible
+                                         : stage.pauses_clients          ? Risk::rolling
+                                                                         : Risk::none);
+  return tagged("span class=\"badge " + risk_class(risk) + "\"", stage.impact());
 }
 
 std::string changed_components(const Topology& topology) {
@@ -189,8 +184,7 @@ std::string stage_rows(const std::vector<Stage>& stages) {
   std::string out;
   std::size_t number = 0;
   for (const Stage& stage : stages) {
-    const std::string title =
-        tagged("strong", std::to_string(++number) + ". " + escaped(stage.title)) + " " + risk_badge(stage.risk) + permanence_badge(stage);
+    const std::string title = tagged("strong", std::to_string(++number) + ". " + escaped(stage.title)) + " " + impact_badge(stage);
     std::string row =
         tagged("details", tagged("summary", title) + action_list("Steps", stage.actions) +
                               action_list("Checks before the next stage", stage.gates) + action_list("Rollback", stage.rollback));

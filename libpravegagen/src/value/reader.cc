@@ -71,7 +71,7 @@ bool SourceReader::check_encoding() {
   const bool utf16 = text_.starts_with("\xFE\xFF") || text_.starts_with("\xFF\xFE");
   const bool utf32 = text_.starts_with(std::string_view("\0\0\xFE\xFF", 4));
   if (utf16 || utf32) {
-    report(Code::bad_utf8, 0, utf32 ? 4 : 2, "the input is encoded as UTF-16 or UTF-32, not UTF-8", "save the file as UTF-8");
+    report(Code::bad_utf8, 0, utf32 ? 4 : 2, "the input is encoded as UTF-32, or it is damaged UTF-16", "save the file as UTF-8");
     return false;
   }
   constexpr std::array<std::string_view, 4> kPackers = {"\x1F\x8B", "PK\x03\x04", "\x28\xB5\x2F\xFD",

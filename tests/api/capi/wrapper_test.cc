@@ -102,6 +102,7 @@ void test_overlay_without_a_file() {
 
 // Answers every read of next() for an empty cluster.
 void test_clock() {
+  const char *const kEmptyList = R"({"apiVersion": "v1", "kind": "List", "items": []})";
   pravegagen::Options options;
   options.now = 1577934245;
   std::vector<pravegagen::Input> live;
@@ -110,7 +111,7 @@ void test_clock() {
     step = pravegagen::next(live, {{"zk.yaml", kZooKeeper}}, options).output();
     for (std::size_t at = step.find("\"id\":\""); at != std::string::npos; at = step.find("\"id\":\"", at)) {
       at += 6;
-      live.push_back({step.substr(at, step.find('"', at) - at), R"({"kind": "Status", "code": 404})"});
+      live.push_back({step.substr(at, step.find('"', at) - at), kEmptyList});
     }
   } while (step.find(R"("state":"read")") != std::string::npos && live.size() < 200);
   CHECK(step.find("2020-01-02T03:04:05Z") != std::string::npos);

@@ -5,7 +5,7 @@ from cluster.resources import BK, PV, ZK, resource
 from operator_case import OperatorCase
 
 STORAGE_MOVE = "PVG1907=PravegaCluster/pravega"
-NFS = {"longtermStorage": {"filesystem": {"nfs": {"server": "nfs.example.com", "path": "/pravega"}}}}
+NFS = {"longtermStorage": {"filesystem": {"nfs": {"server": "nas.example.com", "path": "/pravega"}}}}
 
 
 def bucket(name):

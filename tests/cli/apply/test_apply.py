@@ -147,6 +147,25 @@ class ApplyTest(unittest.TestCase):
         self.assertIn("done\033[0m  Update StatefulSet/zk", screen)
         self.assert_up_to_date(ROLLING)
 
+    def test_asks_before_it_expands_volumes_only_on_a_terminal(self) -> None:
+        self.expect(0, "apply")
+        larger = "--set=ZookeeperCluster.spec.persistence.spec.resources.requests.storage=20Ti"
+        screen = self.on_terminal(1, ["apply", larger], ["n"])
+        self.assertRegex(screen, r"Summary:\s+1\. .* \[irreversible\]\s+This plan cannot be undone")
+        self.assertEqual(self.writes(), [])
+        self.assertIn("warning: the plan cannot be undone", self.expect(0, "apply", larger)[1])
+        self.assert_up_to_date(larger)
+
+    def test_asks_on_the_terminal_if_the_input_is_piped(self) -> None:
+        self.expect(0, "apply")
+        # The shell makes the terminal its controlling terminal by opening it.
+        self.put("piped", f'#!/bin/bash\n: <>"$(/usr/bin/tty)"\nexec {self.pravegagen} "$1" "$2" - <"$3"\n')
+        (self.folder / "piped").chmod(0o755)
+        command, self.pravegagen = self.pravegagen, self.folder / "piped"
+        self.on_terminal(0, ["apply", ROLLING], ["y"])
+        self.pravegagen = command
+        self.assert_up_to_date(ROLLING)
+
     def test_asks_again_if_the_cluster_changes_during_the_prompt(self) -> None:
         self.expect(0, "apply")
         screen = self.on_terminal(1, ["apply", ROLLING], ["y", "n"], lambda: self.cluster.objects.pop(("PodDisruptionBudget", "zk"), None))

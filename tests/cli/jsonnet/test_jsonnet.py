@@ -4,6 +4,7 @@ import pathlib
 import subprocess
 
 import pytest
+import yaml
 from sampling import share
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -95,3 +96,42 @@ def test_size_has_no_diagnostics(pravegagen, size, tmp_path):
     resources = run([pravegagen, "jsonnet", tmp_path / "size.jsonnet"])
     assert resources.returncode == 0, resources.stderr
     assert json.loads(run([pravegagen, "validate", "-o", "json"], input=resources.stdout).stdout)["diagnostics"] == []
+
+
+def evaluate(pravegagen, expression):
+    done = run([pravegagen, "jsonnet", "-"], input=f"local p = import 'pravega.libsonnet'; {expression}", text=True)
+    assert done.returncode == 0, done.stderr
+    return json.loads(done.stdout), done.stderr
+
+
+@pytest.mark.parametrize(("size", "zones"), [("laptop", ""), ("small", ""), ("production", ""), ("small", "a,b,c"), ("production", "a,b,c,d")])
+def test_init_equals_the_command(pravegagen, size, zones):
+    wanted = list(yaml.safe_load_all(run([pravegagen, "init", f"--size={size}", *([f"--zones={zones}"] if zones else [])]).stdout))
+    del wanted[-1]["spec"]["pravega"]["longtermStorage"]
+    actual, _ = evaluate(pravegagen, f"""local s = p.init('{size}', {zones.split(",") if zones else []});
+        [p.config.new('pravegagen') + s.config, p.zookeeper.new('zookeeper') + s.zookeeper, p.bookkeeper.new('bookkeeper') + s.bookkeeper,
+         p.cluster.new('pravega') + s.cluster]""")
+    assert actual == wanted
+
+
+def test_immutable_options_survive_or_cause_a_warning(pravegagen):
+    def options(size, function):
+        cluster, errors = evaluate(pravegagen, f"p.cluster.new('pv') + {size}.cluster + p.cluster.{function}({{ a: 'b' }})")
+        return cluster["spec"]["pravega"]["options"], errors
+
+    assert options("p.init('small')", "withOptions") == options("p.init('small')", "withOptionsMixin")
+    assert options("p.sizes.medium", "withOptionsMixin")[1] == ""
+    replaced, errors = options("p.sizes.medium", "withOptions")
+    assert replaced == {"a": "b"}
+    assert errors.count("pravegaservice.container.count") == 1
+
+
+def test_list_skips_null(pravegagen):
+    listed, _ = evaluate(pravegagen, "p.list(p.render([p.zookeeper.new('zk')]) + { zookeeper: null, longTermStorage: null, clusters: null })")
+    assert listed["items"] == []
+
+
+def test_readme(pravegagen):
+    example = (LIBRARY / "README.md").read_text().split("```jsonnet\n")[1].split("```")[0]
+    resources = run(["jsonnet", "-J", LIBRARY, "-"], input=example.encode())
+    assert run([pravegagen, "validate", "--strict"], input=resources.stdout).returncode == 0

@@ -78,6 +78,8 @@ class Judge:
         if result.returncode not in (0, 1):
             return result.returncode, [(f"plan {option} failed", "", "", result.stderr)], []
         plan = json.loads(result.stdout)
+        unexplained = [stage["title"] for stage in plan["stages"] if stage["risk"] == "disruptive" and not stage["notes"]]
+        assert not unexplained, f"these disruptive stages do not say why: {unexplained}"
         # Only a live state has PVCs, and those of this test have no record.
         findings = sorted((one["code"], one["verdict"], one["object"], one["message"]) for one in plan["findings"]
                           if (one["code"], one["verdict"]) != ("PVG1918", "notCompared"))

@@ -47,7 +47,7 @@ class Surroundings:
         with (self.folder / "log").open("w") as log:
             subprocess.Popen([K, "--sh", path, *map(str, arguments)], stdout=log, stderr=log)
         try:
-            self.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port or self.port},retry=90")
+            self.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port or self.port},retry=300")
         except Failed:
             raise Failed((self.folder / "log").read_text()[-3000:]) from None
 
@@ -112,7 +112,7 @@ def node_ports(around: Surroundings) -> None:
 def amazon(around: Surroundings) -> None:
     around.start("moto_server", "-H", OUTSIDE, "-p", around.port)
     signed_by = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
-    around.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", signed_by, f"http://{around.address}/example-streams")
+    around.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", signed_by, f"http://{around.address}/my-streams")
     around.apply(secret("s3", {"ACCESS_KEY_ID": "a", "SECRET_KEY": "b"}))
     around.outside = lambda: "pravega-pravega-controller-external.streams.example.com:9090"
 
@@ -130,7 +130,7 @@ def google(around: Surroundings) -> None:
     authority = around.authority()
     made = authority.issue("google", ["*.googleapis.com"])
     certificate, key = authority.folder / "tls.crt", authority.folder / "tls.key"
-    (around.folder / "buckets/example-streams").mkdir(parents=True)
+    (around.folder / "buckets/my-streams").mkdir(parents=True)
     around.start("fake-gcs-server", "-host", OUTSIDE, "-scheme", "both", "-port", 443, "-port-http", around.port, "-backend", "memory",
                  "-external-url", "https://storage.googleapis.com", "-cert-location", certificate, "-private-key-location", key,
                  "-data", around.folder / "buckets")

@@ -77,9 +77,15 @@ def routes(cluster: Cluster, pravegagen: pathlib.Path) -> None:
                 if not any(line.startswith("published:") and line.endswith(f":{first + ordinal}") for line in log.splitlines()):
                     raise Failed(f"segment store {ordinal} does not advertise port {first + ordinal}")
             expect_events(user.run_outside(f"NODE_IP=10.0.0.11\n{block('clients.md', 'sh', 'NODE_IP')}"), count)
+    with timed("node ports without an ExternalIP"):
+        user.edit({"externalAccess": {"nodePorts": {"segmentStore": 30010}}, "pravega": yaml.safe_load(block("network.md", "yaml", "status.hostIP"))})
+        if "published:" in user.stack.log("pravega-pravega-segment-store-1"):
+            raise Failed("the segment store has looked up its external address")
+        expect_events(user.run_outside(f"NODE_IP=10.0.0.11\n{block('clients.md', 'sh', 'NODE_IP')}"), 5)
     with timed("load balancers with a class and source ranges"):
-        user.edit(merged(yaml.safe_load(block("network.md", "yaml", "loadBalancerClass")), {"externalAccess": {"domainName": None}}))
-        expect_events(user.run_outside("java -cp 'lib/*' Hello.java tcp://10.0.1.100:9090"), 5)
+        user.edit(merged(yaml.safe_load(block("network.md", "yaml", "loadBalancerClass")),
+                         {"externalAccess": {"domainName": None}, "pravega": {"segmentStoreContainerEnv": None}}))
+        expect_events(user.run_outside("java -cp 'lib/*' Hello.java tcp://10.0.1.100:9090"), 6)
         reached = user.run_outside("for source in 203.0.113.7 198.51.100.7; do ip address add $source/32 dev switch\n"
                                    "if socat -u /dev/null tcp:10.0.1.100:9090,bind=$source,connect-timeout=5; then echo $source; fi; done")
         if reached.split() != ["203.0.113.7"]:

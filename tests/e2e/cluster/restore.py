@@ -104,7 +104,6 @@ def check_uninstall(owner: Owner) -> None:
 def with_operator(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     install_operator(cluster, pravegagen)
     owner = prepare(cluster, pravegagen)
-    owner.typist.types("sed -i '/^kind: RenderConfig/a metadata: {name: config}' cluster.yaml\n")
 
     def is_not_blocked() -> str:
         conditions = [one for resource in resources(owner.stack) for one in resource.get("status", {}).get("conditions", [])]

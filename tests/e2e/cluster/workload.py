@@ -141,7 +141,7 @@ def nfs(site: Site) -> None:
 
 def s3(site: Site) -> None:
     """The manifests of the released commit stop at the second transaction of a segment."""
-    site.install(gallery.amazon, {STORAGE: {"s3": {"bucket": "example-streams", "region": "us-east-1", "credentialsSecret": "s3",
+    site.install(gallery.amazon, {STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3",
                                                    "endpoint": f"http://{site.around.address}"}}}, is_released=True)
     site.write("released", "transactions")
     site.await_stall()
@@ -177,7 +177,7 @@ def azure(site: Site) -> None:
 
 
 def gcs(site: Site) -> None:
-    site.install(gallery.google, {STORAGE: {"gcp": {"bucket": "example-streams", "credentialsSecret": "storage"}},
+    site.install(gallery.google, {STORAGE: {"gcp": {"bucket": "my-streams", "credentialsSecret": "storage"}},
                                   f"{PV}.pravega.segmentStoreSecret": {"secret": "authorities", "mountPath": "/authorities"},
                                   f"{PV}.pravega.segmentStoreJVMOptions": ["-Xmx512m", "-XX:MaxDirectMemorySize=640m",
                                                                            "-Djavax.net.ssl.trustStore=/authorities/store.jks"]})

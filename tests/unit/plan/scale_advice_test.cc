@@ -27,7 +27,9 @@ std::int64_t wanted(const ScaleAdvice& advice, std::string_view what) {
 TEST(ScaleTarget, IsANumberOfNodesOrARate) {
   EXPECT_EQ(parse_scale_target("9")->nodes, 9);
   EXPECT_EQ(parse_scale_target("600Mi/s")->bytes_per_second, std::int64_t{600} << 20);
-  for (const char* text : {"", "0", "-3", "many", "9Gi", "1.5", "/s", "0/s", "100001", "1Ei/s", "9 nodes"}) {
+  EXPECT_EQ(parse_scale_target("600 MiB/s")->bytes_per_second, std::int64_t{600} << 20);
+  EXPECT_EQ(parse_scale_target("200MB/s")->bytes_per_second, 200'000'000);
+  for (const char* text : {"200Mb/s", "200m/s", "200MB", "", "0", "-3", "many", "9Gi", "1.5", "/s", "0/s", "100001", "1Ei/s", "9 nodes"}) {
     EXPECT_FALSE(parse_scale_target(text)) << text;
   }
 }
@@ -39,8 +41,17 @@ TEST(ScaleAdvice, ABookieOnEachNode) {
 
 TEST(ScaleAdvice, ARateIsCopiedOntoTheJournals) {
   EXPECT_EQ(wanted(scale_advice(stack_of(4), 200, {0, 1'000}), "bookies"), 4);  // an ensemble of 3 and one to spare
-  // 1 GB/s x 3 copies / 200 MB/s.
-  EXPECT_EQ(wanted(scale_advice(stack_of(4), 200, {0, 1'000'000'000}), "bookies"), 15);
+  // 1 GB/s x 3 copies / 100 MB/s, and one to spare.
+  EXPECT_EQ(wanted(scale_advice(stack_of(4), 200, {0, 1'000'000'000}), "bookies"), 31);
+}
+
+TEST(ScaleAdvice, ARateIsSustainedDuringTheAssertedFailure) {
+  survival::NamedStack stack = stack_of(6);
+  stack.stack.zones = 3;
+  SurvivesConfig survives;
+  survives.zones = 1;
+  EXPECT_EQ(wanted(scale_advice(stack, 200, {0, 1'000'000'000}, {}, survives), "bookies"), 45);
+  EXPECT_EQ(wanted(scale_advice(stack_of(9), 200, {0, 1'000}), "bookies"), 9);
 }
 
 TEST(ScaleAdvice, NoSegmentStoreWithoutAContainer) {
