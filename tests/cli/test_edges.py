@@ -47,13 +47,17 @@ def test_removing_a_needed_object_is_reported(pravegagen, tmp_path, file):
         removal = "".join(f"{{{key}+: " for key in parents) + f"{{{last}: null}}" + "}" * len(parents)
         new = [found for found in findings(pravegagen, tmp_path, file, removal) if found not in usual]
         assert [found for found in new if one["name"] in found["message"] and found["code"] in ("PVG1814", "PVG1806")], (one["id"], new)
+        # A user can create the object separately, so its removal must not cause other findings.
+        assert {found["code"] for found in new} <= {"PVG1814", "PVG1806"}, (one["id"], new)
 
 
 @pytest.mark.parametrize(("overlay", "codes"), [
-    ("{bookie+: {disruptionBudget+: {spec+: {selector: {matchLabels: {app: other}}}}}}", ["PVG1814"]),
+    ("{bookie+: {disruptionBudget+: {spec+: {selector: {matchLabels: {app: 'other'}}}}}}", ["PVG1814"]),
     ("{controller+: {configMap: null}}", ["PVG1814"]),
     ("{bookie+: {serviceAccount: null, statefulSet+: {spec+: {template+: {spec+: {serviceAccountName: 'mine'}}}}}}", []),
     ("{bookie+: {disruptionBudget: null}}", []),
+    ("{controller+: {configMap: null, deployment+: {spec+: {template+: {spec+: {containers: "
+     "[super.containers[0] {envFrom: [{configMapRef: {name: 'mine'}}]}]}}}}}}", []),
     ("{bookie+: {statefulSet+: {spec+: {replicas: '5'}}}}", ["PVG1203"]),
     ("{bookie+: {configMap+: {data+: {BK_gcWaitTime: 5000}}}}", ["PVG1203"]),
     ("{controller+: {service+: {spec+: {ports: {port: 1}}}}}", ["PVG1203"]),

@@ -17,7 +17,7 @@ def main():
             if not any((folder / path).exists() for folder in (ROOT, ROOT / "libpravegagen/src")):
                 problems.append(f"{page}: there is no {path}")
     layers = re.search(r"set\(layers ([^)]*)\)", (ROOT / "libpravegagen/CMakeLists.txt").read_text())[1].split()
-    told = re.findall(r"(?m)^\| `(\w+)` \|", (ROOT / "docs/architecture.md").read_text())
+    told = re.findall(r"(?m)^\| `(\w+)` \|", (ROOT / "docs/architecture.md").read_text().split("## The library")[1])
     if told != layers:
         problems.append(f"docs/architecture.md: the folders are {' '.join(told)}, the layers {' '.join(layers)}")
     print("\n".join(problems))

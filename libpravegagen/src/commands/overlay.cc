@@ -1,5 +1,7 @@
 #include "commands/overlay.h"
 
+#include <algorithm>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>
@@ -75,7 +77,11 @@ bool apply_overlays(Run& run, const Compilation& compilation) {
   }
   const Value map = documents.empty() ? Value() : documents.front().root;
   if (!options.runs) run.before_overlays = run.graph;
+  std::list<Node> generated;
+  std::ranges::copy_if(run.graph.nodes, std::back_inserter(generated),
+                       [](const Node& node) { return kube::kind(node.object) == "ConfigMap" || kube::kind(node.object) == "Secret"; });
   std::vector<MapProblem> wrong = take_object_map(map, run.config.document, run.graph);
+  run.graph.generated_sources = std::move(generated);
   for (MapProblem& problem : wrong) report_failure(run, "after applying the overlays, " + problem.message, problem.hint, diagnostics);
   if (wrong.empty()) check_overlaid_objects(run, run.graph, answer, diagnostics);
   return wrong.empty();

@@ -211,9 +211,11 @@ void check_relations(const CheckedServer& server, std::span<const ActiveProperty
   Relations(server.run, server.config, properties).check_catalog(server);
 }
 
-void check_simple_rules(const RunFacts& run, std::span<const ActiveProperty> properties, const ServerConfig& config) {
+void check_simple_rules(const RunFacts& run, std::span<const ActiveProperty> properties, const ServerConfig& config,
+                        bool can_compare_servers) {
   for (const SimpleRule& rule : kSimpleRules) {
-    if (rule.product == config.product) Relations(run, config, properties).check(rule);
+    if (rule.product == config.product && (can_compare_servers || rule.code != Code::container_counts))
+      Relations(run, config, properties).check(rule);
   }
 }
 

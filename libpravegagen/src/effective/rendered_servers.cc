@@ -98,6 +98,10 @@ RenderedServers::RenderedServers(const Graph& graph) {
     if (node.role == Role::certificate && node.component == Component::segment_store) certificates_.emplace(node.origin, &node);
     has_policies_ = has_policies_ || node.role == Role::network_policy;
   }
+  for (const Node& node : graph.generated_sources) {
+    const kube::ObjectMeta& meta = kube::metadata(node.object);
+    sources_.try_emplace({meta.name, kube::kind(node.object), meta.namespace_}, &node);
+  }
 }
 
 std::vector<const Node*> RenderedServers::workloads_of(const Document* resource, Component component) const {

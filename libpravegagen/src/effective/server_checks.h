@@ -40,7 +40,8 @@ void check_property_value(const CheckedServer& server, const ActiveProperty& act
 void check_relations(const CheckedServer& server, std::span<const ActiveProperty> properties);
 
 // Checks catalog/simple_rules.h on the properties of all servers of one resource (property_relations.cc). `config` is one of these servers.
-void check_simple_rules(const RunFacts& run, std::span<const ActiveProperty> properties, const ServerConfig& config);
+void check_simple_rules(const RunFacts& run, std::span<const ActiveProperty> properties, const ServerConfig& config,
+                        bool can_compare_servers = true);
 
 // Checks the settings that must agree with the resource or the image (setting_rules.cc).
 void check_settings(const CheckedServer& server, std::span<const ActiveProperty> properties);

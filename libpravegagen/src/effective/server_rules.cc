@@ -40,11 +40,11 @@ std::optional<RenderedServer> read_original(const Node& workload, RenderedServer
   return original != nullptr ? generated.read(*original) : std::nullopt;
 }
 
-// The audit of the edges reports an overlay that has removed a ConfigMap. Findings about the settings that it contained would mislead.
+// An overlay can replace the generated ConfigMap by one outside the input. Findings about the settings that it contained would mislead.
 bool lacks_configuration(const ServerConfig& server, const ServerConfig& generated) {
-  return std::ranges::any_of(generated.environment, [&](const Setting& variable) {
-    return variable.origin.kind == Origin::Kind::config_map && std::ranges::count(server.unread, "ConfigMap/" + variable.origin.object) > 0;
-  });
+  return server.unread.size() > generated.unread.size() && std::ranges::any_of(generated.environment, [&](const Setting& variable) {
+           return variable.origin.kind == Origin::Kind::config_map && server.variable(variable.name) == nullptr;
+         });
 }
 
 class ServerRules {
@@ -78,7 +78,10 @@ class ServerRules {
         if (!before_overlays_) break;  // The bookies of all zones have the same configuration.
       }
     }
-    if (components.size() > 1 && !alive_.empty()) check_simple_rules(run_, properties_, alive_.back().config);
+    if (components.size() > 1 && !alive_.empty()) {
+      // An overlay can hide the configuration of one of the two servers.
+      check_simple_rules(run_, properties_, alive_.back().config, !before_overlays_ || alive_.size() > 1);
+    }
   }
 
   void check_workload(const Node& workload, const ServerInput& input, const ZookeeperResource* zookeeper) {

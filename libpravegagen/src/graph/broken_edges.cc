@@ -56,8 +56,10 @@ std::vector<MapProblem> broken_edges(const Graph& generated, const Graph& overla
     if (edge.target == nullptr || !has.contains(edge.to) || remaining.contains(key(edge))) continue;
     // A segment store reads its published address from its own Service, with the permissions of its ServiceAccount.
     const bool publishes = edge.from->role == Role::external_service && edge.from->component == Component::segment_store;
+    // A controller finds its peers through this Service, before it restarts for a renewed certificate.
+    const bool lists_peers = edge.from->role == Role::headless_service && edge.from->component == Component::controller;
     if (!has.contains(object_id(*edge.from))) {
-      if (publishes || edge.type == EdgeType::grants_to) report_removal(*edge.from, *edge.target);
+      if (publishes || lists_peers || edge.type == EdgeType::grants_to) report_removal(*edge.from, *edge.target);
     } else if (edge.type == EdgeType::selects) {
       out.push_back(
           {concat({"after applying the overlays, ", node_title(*edge.from), " no longer selects the pods of ", node_title(*edge.target)}),

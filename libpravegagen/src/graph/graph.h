@@ -55,6 +55,8 @@ struct Node {
 
 struct Graph {
   std::list<Node> nodes;  // a node is large, and is put in order without being moved
+  // The ConfigMaps and Secrets before overlays. If an overlay removes one, the user is assumed to create it with that content.
+  std::list<Node> generated_sources;
 
   template <typename Object>
   void add(Component component, Role role, const Document* origin, Object&& object) {

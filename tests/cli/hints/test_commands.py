@@ -44,14 +44,14 @@ def printed_commands():
     for path in (*ROOT.glob("libpravegagen/src/**/*.[ch]*"), *ROOT.glob("cmd/pravegagen/**/*.cc")):
         text = re.sub(r'"\s*\n\s*"', "", re.sub(r"(?m)^\s*//.*", "", path.read_text()))
         found.update(match[1] for match in re.findall(r"""([`'])pravegagen ([a-z][^`'"|\n]*)\1""", text))
-    return sorted(command for command in found if command != "COMMAND --help")
+    return sorted(found - {"diff"})  # The bare `diff` is a value of KUBECTL_EXTERNAL_DIFF.
 
 
 def test_commands_in_messages(pravegagen, cluster_helpers):
     commands = printed_commands()
     assert len(commands) > 15
     cluster = Cluster()
-    with Gateway(cluster_helpers, Kubectl(cluster), cluster) as gateway:
+    with Gateway(cluster_helpers, Kubectl({"test": cluster}), cluster) as gateway:
         def run_on_cluster(*words):
             with subprocess.Popen([pravegagen, *words], cwd=gateway.directory, env=gateway.environment, text=True, stdin=subprocess.DEVNULL,
                                   stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, start_new_session=True) as process:

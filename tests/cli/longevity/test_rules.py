@@ -49,9 +49,10 @@ class Capacity(unittest.TestCase):
         self.assertEqual(full({f"{BK}.options.journalMaxSizeMB": str(2 ** 63 - 1)}), ["journal"])
 
     def test_write_rate(self):
-        # 80% of 10Gi, minus 2176Mi of ledgers and entry logs, holds 55 seconds of a bookie's three quarters of the writes.
-        self.assertIn("about 145 MiB/s", run({}, "validate", "--summary").stderr)
-        self.assertIn("With 4 bookies, the volumes sustain writes of about 145 MiB/s. That is below", run({}, "plan", "--scale=200Mi/s").stdout)
+        # Four bookies that write 100 MB/s each store three replicas of 133 MB/s. Their default volumes have room for more.
+        self.assertIn("about 127 MiB/s with all bookies up", run({}, "validate", "--summary").stderr)
+        self.assertIn("limited by the size", run(sizes(ledger="6Gi"), "validate", "--summary").stderr)
+        self.assertIn("volumes limits writes to about", run(sizes(ledger="4Gi"), "plan", "--scale=200Mi/s").stdout)
 
 
 class Placement(unittest.TestCase):

@@ -123,7 +123,7 @@ TEST(Documents, WhatIsNoObject) {
     EXPECT_EQ(run.lines().size(), 1U) << text;
     return run.lines().empty() ? std::string() : run.lines().front();
   };
-  EXPECT_EQ(line("- a\n- b\n"), "error : expected a Kubernetes object, got a list");
+  EXPECT_EQ(line("a\n"), "error : expected a Kubernetes object, got the string \"a\"");
   EXPECT_EQ(line("replicaCount: 3\n"), "error apiVersion: this field is required: every Kubernetes object needs apiVersion and kind");
   EXPECT_EQ(line("apiVersion: v1\nmetadata: {name: x}\n"),
             "error kind: this field is required: every Kubernetes object needs apiVersion and kind");

@@ -74,10 +74,10 @@ TEST(Reader, ByteOrderMarks) {
             "PVG1001 2:1 there is a byte order mark (BOM) in the middle of the input");
   EXPECT_EQ(errors("\xFF\xFE"
                    "a\0"s),
-            "PVG1005 1:1 the input is encoded as UTF-16 or UTF-32, not UTF-8");
-  EXPECT_EQ(errors("\xFE\xFF\0a"s), "PVG1005 1:1 the input is encoded as UTF-16 or UTF-32, not UTF-8");
-  EXPECT_EQ(errors("\0\0\xFE\xFF"s), "PVG1005 1:1 the input is encoded as UTF-16 or UTF-32, not UTF-8");
-  EXPECT_EQ(errors("\xFF\xFE\0\0"s), "PVG1005 1:1 the input is encoded as UTF-16 or UTF-32, not UTF-8");
+            "PVG1005 1:1 the input is encoded as UTF-32, or it is damaged UTF-16");
+  EXPECT_EQ(errors("\xFE\xFF\0a"s), "PVG1005 1:1 the input is encoded as UTF-32, or it is damaged UTF-16");
+  EXPECT_EQ(errors("\0\0\xFE\xFF"s), "PVG1005 1:1 the input is encoded as UTF-32, or it is damaged UTF-16");
+  EXPECT_EQ(errors("\xFF\xFE\0\0"s), "PVG1005 1:1 the input is encoded as UTF-32, or it is damaged UTF-16");
 }
 
 TEST(Reader, BadUtf8IsToldWithItsPlace) {
