@@ -56,8 +56,8 @@ def test_removing_a_needed_object_is_reported(pravegagen, tmp_path, file):
     ("{controller+: {configMap: null}}", ["PVG1814"]),
     ("{bookie+: {serviceAccount: null, statefulSet+: {spec+: {template+: {spec+: {serviceAccountName: 'mine'}}}}}}", []),
     ("{bookie+: {disruptionBudget: null}}", []),
-    ("{controller+: {configMap: null, deployment+: {spec+: {template+: {spec+: {containers: "
-     "[super.containers[0] {envFrom: [{configMapRef: {name: 'mine'}}]}]}}}}}}", []),
+    ("""{controller+: {configMap: null, deployment+: {spec+: {template+: {spec+: {
+         containers: [super.containers[0] {envFrom: [{configMapRef: {name: 'mine'}}]}]}}}}}}""", []),
     ("{bookie+: {statefulSet+: {spec+: {replicas: '5'}}}}", ["PVG1203"]),
     ("{bookie+: {configMap+: {data+: {BK_gcWaitTime: 5000}}}}", ["PVG1203"]),
     ("{controller+: {service+: {spec+: {ports: {port: 1}}}}}", ["PVG1203"]),

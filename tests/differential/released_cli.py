@@ -20,10 +20,14 @@ CORRECTIONS = {
         "teardown-bookies-left": ["exit code 0 is now 1"],
         # This is the exit code of jq, whose filter assumes that nodeAffinity has only required rules. The pods now also prefer amd64 nodes.
         "zones-and-affinity": ["exit code 0 is now 5"],
+        # The placeholders of `init` cause a warning, and the case passes --strict.
+        "init-all": ["exit code 0 is now 1"],
+        # --set passes a number to a string field as typed.
+        "set-nested-value": ["exit code 3 is now 0"],
     },
     # The reasons are the same as above.
     "51a3a2b1": {"teardown-bookies-left": ["exit code 0 is now 1"], "teardown-ledger-path": ["exit code 0 is now 1"],
-                 "zones-and-affinity": ["exit code 0 is now 5"]},
+                 "zones-and-affinity": ["exit code 0 is now 5"], "init-all": ["exit code 0 is now 1"], "set-nested-value": ["exit code 3 is now 0"]},
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {

@@ -16,7 +16,7 @@ FILES = {"laptop": [], "small": ["--size=small"], "production": ["--size=product
 # A message can abbreviate a command. These are the words that a user fills in.
 WORDS = {"FILE": "cluster.yaml", "PROPERTY": "controller.container.count", "--replace=POD": "--replace=zookeeper-1", "--old": "--old=cluster.yaml",
          "--restart=COMPONENT": "--restart=controller"}
-WITHOUT_INPUT = ("explain", "init")
+WITHOUT_INPUT = ("explain", "guard", "help", "init")
 
 
 def run(*command):
@@ -62,7 +62,7 @@ def test_commands_in_messages(pravegagen, cluster_helpers):
         run_on_cluster("apply", "cluster.yaml")
         for command in sorted(commands, key=lambda one: "--apply" in one):  # The teardown comes last.
             words = [WORDS.get(word, word) for word in command.split()]
-            if words[0] == "adopt" and "--help" not in words:
-                continue  # It needs a cluster of the upstream operators; the CLI case `adopt` runs it.
-            has_input = "cluster.yaml" in words or words[0] in (*WITHOUT_INPUT, "help") or "--help" in words
+            if words[0] in ("adopt", "fn") and "--help" not in words:
+                continue  # These need the upstream operators' objects or a ResourceList. The CLI cases `adopt` and `kpt-stacks` run them.
+            has_input = "cluster.yaml" in words or words[0] in WITHOUT_INPUT or "--help" in words
             run_on_cluster(*words, *(["--yes"] if "apply" in command and "--help" not in words else []), *([] if has_input else ["cluster.yaml"]))
