@@ -88,8 +88,12 @@ std::vector<std::string_view> words_of(std::string_view list) {
 }
 
 bool has_word(std::string_view list, std::string_view word) {
-  const std::vector<std::string_view> words = words_of(list);
-  return std::find(words.begin(), words.end(), word) != words.end();
+  while (!list.empty()) {
+    const std::string_view first = list.substr(0, list.find('|'));
+    if (first == word) return true;
+    list.remove_prefix(std::min(first.size() + 1, list.size()));
+  }
+  return false;
 }
 
 std::string alternatives(const std::vector<std::string_view>& words) {

@@ -1,6 +1,7 @@
 #include "catalog/properties.h"
 
 #include <algorithm>
+#include <array>
 
 #include "schema/value_text.h"
 
@@ -42,8 +43,11 @@ bool is_secret_property(Product product, std::string_view name) {
 }
 
 std::span<const Property> properties_of(Product product) {
-  const auto found = std::ranges::equal_range(kProperties, product, {}, &Property::product);
-  return {found.begin(), found.end()};
+  constexpr auto kRange = [](Product one) {
+    return std::span<const Property>(std::ranges::equal_range(kProperties, one, {}, &Property::product));
+  };
+  static constexpr std::array kRanges = {kRange(Product{0}), kRange(Product{1}), kRange(Product{2})};
+  return kRanges.at(static_cast<std::size_t>(product));
 }
 
 std::span<const PropertyAlias> aliases_of(const Property& property) {

@@ -231,7 +231,9 @@ std::string_view ServerConfig::text(std::string_view key) const {
 
 double ServerConfig::amount(std::string_view key) const {
   const Property& known = *find_property(product, key).property;
-  for (const std::string_view value : {text(key), default_in_image(known)}) {
+  const Setting* setting = property(key);
+  const std::string_view otherwise = default_in_image(known);
+  for (const std::string_view value : {setting != nullptr ? std::string_view(setting->value) : otherwise, otherwise}) {
     if (const std::optional<double> number = property_operand(known, value).number) return std::max(0.0, *number);
   }
   return 0;

@@ -15,8 +15,15 @@ FILES = {"laptop": [], "small": ["--size=small"], "production": ["--size=product
          "production-zones": ["--size=production", "--zones=a,b,c"]}
 # A message can abbreviate a command. These are the words that a user fills in.
 WORDS = {"FILE": "cluster.yaml", "PROPERTY": "controller.container.count", "--replace=POD": "--replace=zookeeper-1", "--old": "--old=cluster.yaml",
-         "--restart=COMPONENT": "--restart=controller"}
+         "--restart=COMPONENT": "--restart=controller", "--write": "--write --record=digests"}
 WITHOUT_INPUT = ("explain", "guard", "help", "init")
+
+
+class KubectlWithoutShell(Kubectl):
+    """The in-memory pods answer the queries of plans, but not the other commands that `status` runs in them."""
+
+    def run(self, command):
+        return (1, "", "forbidden") if command.verb == "exec" and command.is_write else super().run(command)
 
 
 def run(*command):
@@ -51,7 +58,7 @@ def test_commands_in_messages(pravegagen, cluster_helpers):
     commands = printed_commands()
     assert len(commands) > 15
     cluster = Cluster()
-    with Gateway(cluster_helpers, Kubectl({"test": cluster}), cluster) as gateway:
+    with Gateway(cluster_helpers, KubectlWithoutShell({"test": cluster}), cluster) as gateway:
         def run_on_cluster(*words):
             with subprocess.Popen([pravegagen, *words], cwd=gateway.directory, env=gateway.environment, text=True, stdin=subprocess.DEVNULL,
                                   stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, start_new_session=True) as process:
@@ -61,7 +68,7 @@ def test_commands_in_messages(pravegagen, cluster_helpers):
         (gateway.directory / "cluster.yaml").write_text(run(pravegagen, "init", "--size=small").stdout)
         run_on_cluster("apply", "cluster.yaml")
         for command in sorted(commands, key=lambda one: "--apply" in one):  # The teardown comes last.
-            words = [WORDS.get(word, word) for word in command.split()]
+            words = " ".join(WORDS.get(word, word) for word in command.split()).split()
             if words[0] in ("adopt", "fn") and "--help" not in words:
                 continue  # These need the upstream operators' objects or a ResourceList. The CLI cases `adopt` and `kpt-stacks` run them.
             has_input = "cluster.yaml" in words or words[0] in WITHOUT_INPUT or "--help" in words
