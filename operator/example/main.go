@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"log"
 	"time"
@@ -128,6 +129,7 @@ func run() error {
 }
 
 func main() {
+	flag.Parse() // controller-runtime registers --kubeconfig.
 	if err := run(); err != nil {
 		log.Fatal(err)
 	}

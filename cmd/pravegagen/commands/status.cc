@@ -156,7 +156,9 @@ int ask(const Arguments& given, const Request& request) {
   const Clock::time_point end = Clock::now() + (given.has("wait") ? duration_option(given, "wait") : std::chrono::seconds(0));
   Connection connection(given);
   Arguments arguments = given;
-  const auto files = std::stable_partition(arguments.operands.begin(), arguments.operands.end(), is_name);
+  // An environment needs an input, so with one, a plain word can be a directory.
+  const auto is_cluster = [&](const std::string& word) { return is_name(word) && !(given.has("environment") && is_directory(word)); };
+  const auto files = std::stable_partition(arguments.operands.begin(), arguments.operands.end(), is_cluster);
   const std::vector<std::string> names(arguments.operands.begin(), files);
   arguments.operands.erase(arguments.operands.begin(), files);
   for (std::string& file : arguments.list("filename")) arguments.operands.push_back(std::move(file));

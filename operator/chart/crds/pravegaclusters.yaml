@@ -1712,23 +1712,25 @@ spec:
                         and bookkeeper.ack.quorum.size must be integers
                       rule: '[''bookkeeper.ensemble.size'', ''bookkeeper.write.quorum.size'',
                         ''bookkeeper.ack.quorum.size''].all(k, !(k in self) || self[k]
-                        == '''' || self[k].matches(''^[+-]?[0-9]{1,18}$''))'
-                    - message: bookkeeper.ensemble.size must be at least bookkeeper.write.quorum.size
-                        (3 each by default)
-                      rule: '[(''bookkeeper.ensemble.size'' in self && self[''bookkeeper.ensemble.size'']
-                        != '''' ? self[''bookkeeper.ensemble.size''] : ''3'')].all(large,
-                        [(''bookkeeper.write.quorum.size'' in self && self[''bookkeeper.write.quorum.size'']
-                        != '''' ? self[''bookkeeper.write.quorum.size''] : ''3'')].all(small,
-                        !large.matches(''^[+-]?[0-9]{1,18}$'') || !small.matches(''^[+-]?[0-9]{1,18}$'')
-                        || int(large) >= int(small)))'
-                    - message: bookkeeper.write.quorum.size must be at least bookkeeper.ack.quorum.size
-                        (3 each by default)
-                      rule: '[(''bookkeeper.write.quorum.size'' in self && self[''bookkeeper.write.quorum.size'']
-                        != '''' ? self[''bookkeeper.write.quorum.size''] : ''3'')].all(large,
-                        [(''bookkeeper.ack.quorum.size'' in self && self[''bookkeeper.ack.quorum.size'']
-                        != '''' ? self[''bookkeeper.ack.quorum.size''] : ''3'')].all(small,
-                        !large.matches(''^[+-]?[0-9]{1,18}$'') || !small.matches(''^[+-]?[0-9]{1,18}$'')
-                        || int(large) >= int(small)))'
+                        == '''' || self[k].trim().matches(''^[+-]?[0-9]{1,18}$''))'
+                    - message: 'the write quorum size must not exceed the ensemble
+                        size: reduce bookkeeper.write.quorum.size, or increase bookkeeper.ensemble.size'
+                      rule: '[''bookkeeper.bkWriteQuorumSize'' in self ? self[''bookkeeper.bkWriteQuorumSize'']
+                        : ''bookkeeper.write.quorum.size'' in self ? self[''bookkeeper.write.quorum.size'']
+                        : ''3''].all(v0, [''bookkeeper.bkEnsembleSize'' in self ?
+                        self[''bookkeeper.bkEnsembleSize''] : ''bookkeeper.ensemble.size''
+                        in self ? self[''bookkeeper.ensemble.size''] : ''3''].all(v1,
+                        !v0.matches(''^[0-9]{1,15}([.][0-9]{1,9})?$'') || !v1.matches(''^[0-9]{1,15}([.][0-9]{1,9})?$'')
+                        || (double(v0) <= double(v1))))'
+                    - message: 'the ack quorum size must not exceed the write quorum
+                        size: reduce bookkeeper.ack.quorum.size, or increase bookkeeper.write.quorum.size'
+                      rule: '[''bookkeeper.bkAckQuorumSize'' in self ? self[''bookkeeper.bkAckQuorumSize'']
+                        : ''bookkeeper.ack.quorum.size'' in self ? self[''bookkeeper.ack.quorum.size'']
+                        : ''3''].all(v0, [''bookkeeper.bkWriteQuorumSize'' in self
+                        ? self[''bookkeeper.bkWriteQuorumSize''] : ''bookkeeper.write.quorum.size''
+                        in self ? self[''bookkeeper.write.quorum.size''] : ''3''].all(v1,
+                        !v0.matches(''^[0-9]{1,15}([.][0-9]{1,9})?$'') || !v1.matches(''^[0-9]{1,15}([.][0-9]{1,9})?$'')
+                        || (double(v0) <= double(v1))))'
                   plugins:
                     properties:
                       images:

@@ -50,6 +50,22 @@ spec:
                   type: string
               ownerReferences:
                 type: boolean
+              owner:
+                type: object
+                properties:
+                  apiVersion:
+                    type: string
+                  kind:
+                    type: string
+                  name:
+                    type: string
+                  uid:
+                    type: string
+                required:
+                - apiVersion
+                - kind
+                - name
+                - uid
               nodes:
                 type: integer
                 format: int32

@@ -29,6 +29,7 @@ UNDECIDED = {
     "PVG1324": "texts taken apart sign by sign cost more than a server allows",
     "PVG1501": QUANTITIES,
     "PVG1513 spec.image.tag": "which images are ZooKeeper's official one is told by repository, tag and the registry of a RenderConfig",
+    'PVG1518 spec.pravega.options["pravegaservice.container.count"]': "only a variable that replaces the controllers' options causes this",
     "PVG1603": CATALOGUE,
     "PVG1604": CATALOGUE,
     "PVG1605": CATALOGUE,
