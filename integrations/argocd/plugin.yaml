@@ -11,6 +11,9 @@ spec:
     command: [pravegagen, render, --argocd, .]
   parameters:
     static:
+      - name: environment
+        title: Environment
+        tooltip: The name of an environment of the RenderMatrix in the directory
       - name: mode
         title: Mode
         tooltip: Use hardened (the default) for secure, production-ready manifests, or operator for the same objects as the upstream operators
