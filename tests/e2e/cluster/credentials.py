@@ -71,7 +71,7 @@ def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 
     owner.types_the_one_with("create secret generic users --from-file=userdata.txt\n")
     owner.adds("authentication")
-    owner.types_the_one_with("pravegagen apply")
+    owner.types_the_one_with("pravegagen apply --yes cluster.yaml")
     owner.becomes("admin")
     owner.stack.serves()
     owner.becomes("reader")
@@ -90,7 +90,7 @@ def follows(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     owner.brings_certificates(authority)
     owner.types_the_one_with("make_secret controller-tls")
     owner.adds("tls")
-    owner.types_the_one_with("pravegagen apply")
+    owner.types_the_one_with("pravegagen apply --yes cluster.yaml")
     owner.stack.kubectl("create", "-f", "-", text=json.dumps(secret("clients", {"ca.crt": (authority.folder / "ca.crt").read_bytes()})))
     owner.stack.trusts = "clients"
     owner.stack.serves()
