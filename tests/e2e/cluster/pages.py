@@ -13,7 +13,7 @@ import commands
 
 ROOT = HERE.parents[2]
 
-commands.PATIENCE = 900
+commands.PATIENCE = 960  # The pages wait for 15 minutes, and `status` then reports why it stopped waiting.
 
 
 class Typist:
