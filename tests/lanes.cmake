@@ -158,7 +158,8 @@ lane_test(analyzer NEEDS lint wasm go node python library LOCKS lint COMMAND scr
 
 set(seeds ${python} ${pytest} tests/simulation/test_seeds.py)
 lane(simulation-seeds weekly "10,000 seeds of the simulation, and the operator killed after every write")
-lane_test(all-seeds SECONDS 1800 COMMAND ${seeds}::test_library --seeds=1-10000)
+lane_test(all-seeds-1 SECONDS 1300 COMMAND ${seeds}::test_library --seeds=1-5000)
+lane_test(all-seeds-2 SECONDS 1300 COMMAND ${seeds}::test_library --seeds=5001-10000)
 lane_test(all-command-seeds COMMAND ${seeds}::test_apply tests/simulation/test_seeds.py::test_script --seeds=1-100)
 lane_test(all-kills COMMAND ${python} ${pytest} tests/api/reconcile --thorough)
 
