@@ -53,19 +53,20 @@ def kill_pods(stack: Monitored, *names: str) -> None:
 
 @contextlib.contextmanager
 def crashes(stack: Monitored) -> Iterator[None]:
-    """One server of each component is killed until it has restarted three times. A kill can also hit a JVM of its start script."""
-    pods = [next(iter(running(stack, component))) for component in CONTAINERS]
-    before = stack.restarted()
+    """One container of each component is killed three times. The restart counts lag, so the kills are counted by process ID."""
+    kill = r"""for file in $(grep -lszxF "HOSTNAME=$0" /proc/[0-9]*/environ); do
+        pid=$(echo $file | cut -d/ -f3)
+        if grep -qsE '^NSpid:.*\s1$' /proc/$pid/status && kill -KILL $pid; then echo $pid; fi
+    done"""
+    killed: dict[str, set[str]] = {next(iter(running(stack, component))): set() for component in CONTAINERS}
 
     def remaining() -> str:
-        counts = stack.restarted()
-        left = [pod for pod in pods if counts.get(pod, 0) < before.get(pod, 0) + 3]
-        for pod in left:
-            with contextlib.suppress(Failed):  # The container has not restarted yet.
-                stack.cluster.inside("kill", "-KILL", server_pid(stack, pod))
-        return " ".join(left)
+        for pod, pids in killed.items():
+            if len(pids) < 3:
+                pids.update(stack.cluster.inside("sh", "-c", kill, pod).split())
+        return " ".join(pod for pod, pids in killed.items() if len(pids) < 3)
 
-    wait_until("each server has restarted three times", 150, remaining)
+    wait_until("each container has been killed three times", 150, remaining)
     yield
 
 
