@@ -2118,9 +2118,9 @@ spec:
         severity: critical
     - alert: SegmentStoreThrottled
       annotations:
-        description: The {{ $labels.throttler }} throttler delays each write batch of segment container {{ $labels.exported_container }} by {{ $value }} ms. Long-term storage or the bookies are too slow for the current write rate.
+        description: "{{ $labels.pod }} has been delaying writes for 15 minutes. Long-term storage or the bookies are too slow for the current write rate."
         summary: "{{ $labels.pod }} is throttling writes"
-      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} >= 25000 or pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} and changes(pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}[5m]) > 0) > 0
+      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} >= 25000 or pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} and changes(pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}[5m]) > 0 or changes(pravega_logged_warnings_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="Throttler"}[5m])) > 0
       for: 15m
       labels:
         namespace: streams

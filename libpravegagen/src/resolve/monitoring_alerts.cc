@@ -197,14 +197,16 @@ constexpr AlertRow kSegmentStore[] = {
      "the bookies, so writes will be throttled and will eventually stop."},
     // Batching is no throttling: it tells how long the last write took, also when nothing is written.
     {"SegmentStoreThrottled",
-     // The gauge keeps its last value when the throttling ends; while it lasts it stands still only at its most, 25 s.
+     // The gauge keeps its last value when the throttling ends. At the maximum delay of 25 s, Pravega updates it only if the delay is not
+     // interrupted, but logs a warning for each delay.
      "max by (pod, exported_container, throttler) "
      "(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} >= 25000 or "
      "pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} and "
-     "changes(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"}[5m]) > 0) > 0",
+     "changes(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"}[5m]) > 0 or "
+     "changes(pravega_logged_warnings_count{[[series]],class=\"Throttler\"}[5m])) > 0",
      "15m", kWarning, "{{ $labels.pod }} is throttling writes",
-     "The {{ $labels.throttler }} throttler delays each write batch of segment container {{ $labels.exported_container }} by {{ $value }} "
-     "ms. Long-term storage or the bookies are too slow for the current write rate."},
+     "{{ $labels.pod }} has been delaying writes for 15 minutes. Long-term storage or the bookies are too slow for the current write "
+     "rate."},
     {"SegmentStoreCacheNearlyFull", "max by (pod) (pravega_segmentstore_cache_stored_size_bytes{[[series]]}) > [[cache_warning_bytes]]",
      "15m", kWarning, "The cache of {{ $labels.pod }} is nearly full",
      "The cache holds {{ $value | humanize1024 }}B. Writes are throttled above [[cache_percent]]% of its [[cache]] capacity. Data cannot "

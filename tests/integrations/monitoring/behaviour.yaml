@@ -300,6 +300,7 @@ cases:
   - name: appends were held back, and are no longer
     change:
       pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 100+10x5 27x100
+      pravega_logged_warnings_count{namespace="streams",pod="pv-pravega-segment-store-0",class="Throttler",exception="none"}: _x60 15+30x5 165x100
     at: 100m
   - name: appends stand still
     change:
@@ -307,7 +308,13 @@ cases:
     at: 80m
     fires:
       SegmentStoreThrottled:
-      - {labels: {pod: pv-pravega-segment-store-0, exported_container: "2", throttler: Cache}, values: {$value: 25000}}
+      - {labels: {pod: pv-pravega-segment-store-0, exported_container: "2", throttler: Cache}}
+  - name: each maximum delay is interrupted, so the gauge keeps an old value
+    change:
+      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 47x100
+      pravega_logged_warnings_count{namespace="streams",pod="pv-pravega-segment-store-0",class="Throttler",exception="none"}: _x60 15+30x100
+    at: 80m
+    fires: {SegmentStoreThrottled: [{labels: {pod: pv-pravega-segment-store-0}}]}
   - name: appends are held back
     change:
       pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 230+1x100
@@ -315,7 +322,6 @@ cases:
     fires:
       SegmentStoreThrottled:
         - labels: {pod: pv-pravega-segment-store-0, exported_container: "2", throttler: Cache}
-          values: {$value: 250}
   - name: the cache is nearly full
     change: {'pravega_segmentstore_cache_stored_size_bytes{namespace="streams",pod="pv-pravega-segment-store-0"}': 0x60 900000000x100}
     at: 80m
