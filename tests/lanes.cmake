@@ -186,8 +186,8 @@ preset_test(tsan tsan -L "capi|golden|large|unit")
 lane(fuzzing weekly "Each fuzz target for two minutes")
 lane_test(fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
 
-lane(coverage weekly "Line and branch coverage of the library")
-preset_test(coverage coverage)
+lane(coverage weekly "Line and branch coverage of the library by the default tests")
+preset_test(coverage coverage -LE full-inputs)
 # Branches that only exceptions take are excluded.
 lane_test(coverage-report NEEDS extended COMMAND gcovr --root . --filter libpravegagen/ --exclude-throw-branches
   --exclude-unreachable-branches --fail-under-line 92 --fail-under-branch 80 --print-summary build/coverage/libpravegagen)
