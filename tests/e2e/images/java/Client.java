@@ -3,6 +3,7 @@ import io.pravega.client.ClientConfig;
 import io.pravega.client.EventStreamClientFactory;
 import io.pravega.client.admin.ReaderGroupManager;
 import io.pravega.client.admin.StreamManager;
+import io.pravega.client.segment.impl.ServerTimeoutException;
 import io.pravega.client.stream.EventRead;
 import io.pravega.client.stream.EventStreamReader;
 import io.pravega.client.stream.EventStreamWriter;
@@ -100,7 +101,12 @@ public class Client {
                 return write(config, Integer.parseInt(step[1]), Integer.parseInt(step[2]),
                         step.length > 3 ? Integer.parseInt(step[3]) : 0, step.length > 4 ? Integer.parseInt(step[4]) : 0);
             case "read":
-                return read(config, Integer.parseInt(step[1]));
+                try {
+                    return read(config, Integer.parseInt(step[1]));
+                } catch (ServerTimeoutException error) {
+                    // A new reader keeps the old address of its group's segment, if the container moves. See docs/clients.md.
+                    return read(config, Integer.parseInt(step[1])) + " in the second attempt";
+                }
             case "watermark":
                 return watermark(config);
             case "scale":
