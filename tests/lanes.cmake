@@ -179,9 +179,9 @@ lane_test(operators NEEDS go COMMAND ${python} tests/differential/operators/run.
 lane(sanitizers-long weekly "All default tests under ASan and UBSan")
 preset_test(asan-default asan -LE full-inputs)
 
-lane(sanitizers-full-inputs weekly "The lane full-inputs under ASan and UBSan, and the library's tests under ThreadSanitizer")
+lane(sanitizers-full-inputs weekly "The lane full-inputs under ASan and UBSan, and the tests that start threads under ThreadSanitizer")
 preset_test(asan-full-inputs asan -L full-inputs)
-preset_test(tsan tsan -L "capi|golden|large|unit")
+preset_test(tsan tsan -R "^(test_unit|test_capi_threads|fleet)$")
 
 lane(fuzzing weekly "Each fuzz target for two minutes")
 lane_test(fuzzing NEEDS extended COMMAND tests/fuzz/run 120)
