@@ -24,6 +24,12 @@ class Failed(Exception):
     """What a cluster did not do."""
 
 
+def restart_count(status: Any) -> int:
+    """Omits one restart: with Pravega's image, a new bookie exits with code 0 if another one has just created the metadata."""
+    exit_code = status.get("lastState", {}).get("terminated", {}).get("exitCode")
+    return 0 if (status["name"], status["restartCount"], exit_code) == ("bookie", 1, 0) else int(status["restartCount"])
+
+
 def wait_until(what: str, limit: float, look: Callable[[], str]) -> float:
     """Calls `look` until it finds nothing more that is left; seconds that took."""
     began = time.monotonic()
@@ -124,8 +130,8 @@ class Stack:
         return self._own("pods")
 
     def restarted(self) -> dict[str, int]:
-        return {pod["metadata"]["name"]: one["restartCount"] for pod in self.pods()
-                for one in pod["status"].get("containerStatuses", []) if one["restartCount"]}
+        return {pod["metadata"]["name"]: count for pod in self.pods()
+                for one in pod["status"].get("containerStatuses", []) if (count := restart_count(one))}
 
     @contextlib.contextmanager
     def peak_memory(self) -> Iterator[None]:

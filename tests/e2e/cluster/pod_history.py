@@ -12,7 +12,7 @@ import threading
 import time
 from typing import Any
 
-from cluster import Cluster, K
+from cluster import Cluster, K, restart_count
 
 
 @dataclasses.dataclass
@@ -52,7 +52,7 @@ class Pod:
 
     @property
     def restarts(self) -> int:
-        return sum(one["restartCount"] for key in ("initContainerStatuses", "containerStatuses") for one in self.manifest["status"].get(key, []))
+        return sum(restart_count(one) for key in ("initContainerStatuses", "containerStatuses") for one in self.manifest["status"].get(key, []))
 
     @property
     def ready(self) -> bool:
