@@ -68,7 +68,7 @@ FAULTS = {
                         "bk-bookie-0: .*none.* not found"),
     "zookeeper-address": Fault(replace(BOOKIE, "ZK_URL", "zk-client", "zk-clients"), BOOKIE_NOT_READY),
     "readiness": Fault(put("StatefulSet", BOOKIE, *CONTAINER, "readinessProbe", "httpGet", "path", value="/none"), BOOKIE_NOT_READY),
-    "liveness": Fault(put("StatefulSet", BOOKIE, *CONTAINER, "livenessProbe", "tcpSocket", "port", value=9),
+    "liveness": Fault(put("StatefulSet", BOOKIE, *CONTAINER, "livenessProbe", "httpGet", "port", value=9),
                       "bk-bookie-0: the liveness probe failed"),
     "pre-stop": Fault(put("StatefulSet", BOOKIE, *CONTAINER, "lifecycle", "preStop", "exec", "command", value=["false"]),
                       "bk-bookie-0: the preStop hook failed", {**ONE_BOOKIE, "bookkeeper": {**APACHE_BOOKIES, "replicas": 1}}),
