@@ -22,6 +22,7 @@ class Pod:
     cluster: Cluster
     manifest: Any
     gone: bool = False
+    restarts: int = 0
     deleted_at: float = 0.0
     stopped_at: float = 0.0
 
@@ -49,10 +50,6 @@ class Pod:
     def status(self) -> Any:
         """The status of the main container."""
         return next((one for one in self.manifest["status"].get("containerStatuses", []) if one["name"] == self.container["name"]), {"state": {}})
-
-    @property
-    def restarts(self) -> int:
-        return sum(restart_count(one) for key in ("initContainerStatuses", "containerStatuses") for one in self.manifest["status"].get(key, []))
 
     @property
     def ready(self) -> bool:
@@ -123,5 +120,8 @@ class PodHistory:
                 pod.deleted_at = pod.deleted_at or time.monotonic()
                 if "terminated" in pod.status["state"] or event["type"] == "DELETED":
                     pod.stopped_at = pod.stopped_at or time.monotonic()
+            else:  # The final status of a deleted pod may not say why a container restarted.
+                statuses = [one for key in ("initContainerStatuses", "containerStatuses") for one in manifest["status"].get(key, [])]
+                pod.restarts = sum(map(restart_count, statuses))
             pod.gone = event["type"] == "DELETED"
             self.ready_members.append(sum(member.ready for member in self.of("zookeeper")))
