@@ -15,6 +15,7 @@
 #include "compare/server_defaults.h"
 #include "graph/write_node.h"
 #include "plan/bookie_heirs.h"
+#include "program/documents.h"
 #include "text/trim.h"
 #include "value/reader.h"
 
