@@ -10,6 +10,7 @@
 #include "graph/images.h"
 #include "resources/object_names.h"
 #include "resources/zookeeper_image.h"
+#include "text/trim.h"
 
 namespace pvg {
 

@@ -21,7 +21,7 @@ class TextAppender {
     if (!has(bytes)) grow(bytes);
   }
   [[nodiscard]] bool has(std::size_t bytes) const { return static_cast<std::size_t>(end_ - at_) >= bytes + kSlack; }
-  void put(char c) { *at_++ = c; }
+  void put(char c) { *at_++ = c; }  // NOLINT(clang-analyzer-core.NullDereference): need() made room
   void put(std::string_view text) {
     // An empty view may hold no address, which memcpy does not take.
     if (text.empty()) return;
