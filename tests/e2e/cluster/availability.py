@@ -7,6 +7,7 @@ from __future__ import annotations
 import functools
 import os
 import pathlib
+import re
 import time
 from collections.abc import Callable
 
@@ -48,10 +49,28 @@ def remove_store(bench: Bench, _run: int) -> list[str]:
     return [f"{STORE}-2"]
 
 
-def freeze(pods: str, seconds: int, bench: Bench, run: int) -> list[str]:
-    pod = f"{pods}-{run % 3}"
+def freeze_member(bench: Bench, run: int) -> list[str]:
+    """Also hits a server whose session expires although it reaches a running member within 12 seconds.
+
+    A follower reports heartbeats to the leader once per second, so the freeze can lose one. A server that knows only the Service
+    and gets the frozen member again needs more than 13 seconds, and its restart fails the case.
+    """
+    member, *others = (f"{ZOOKEEPER}-{(run + offset) % 3}" for offset in range(3))
+    with bench.frozen(member):
+        time.sleep(12)
+        logs = "".join(bench.stack.kubectl("logs", other, "--since=14s") for other in others)
+        time.sleep(28)
+    addresses = re.findall(r"Invalid session \S+ for client /([\d.]+):", logs)
+    expired = [pod["metadata"]["name"] for pod in bench.stack.pods() if pod["status"].get("podIP") in addresses]
+    if expired:
+        print(f"      ZooKeeper ended the sessions of {', '.join(expired)}", flush=True)
+    return [member, *expired]
+
+
+def freeze_bookie(bench: Bench, run: int) -> list[str]:
+    pod = f"{BOOKIE}-{run % 3}"
     with bench.frozen(pod):
-        time.sleep(seconds)
+        time.sleep(50)
     return [pod]
 
 
@@ -82,8 +101,8 @@ FAULTS: dict[str, Callable[[Bench, int], list[str]]] = {
     "zookeeper-restart": functools.partial(restart, component="zookeeper", pods=ZOOKEEPER),
     "bookie-restart": functools.partial(restart, component="bookie", pods=BOOKIE),
     "controller-restart": functools.partial(restart, component="controller", pods=CONTROLLER),
-    "frozen-member": functools.partial(freeze, ZOOKEEPER, 40),
-    "frozen-bookie": functools.partial(freeze, BOOKIE, 50),
+    "frozen-member": freeze_member,
+    "frozen-bookie": freeze_bookie,
     "frozen-store": functools.partial(signal_store, "STOP"),
     "killed-store": functools.partial(signal_store, "KILL"),
     "unreachable-node": cut_off_node,
