@@ -139,7 +139,8 @@ def benchmark(deployment: Callable[[Cluster, pathlib.Path], Bench], *faults: str
 
 
 CASES = {
-    "pause-restarts": benchmark(plain, "restart", "removed-store", "zookeeper-restart", "bookie-restart", "controller-restart"),
+    "pause-restarts": benchmark(plain, "restart", "removed-store"),
+    "pause-other-restarts": benchmark(plain, "zookeeper-restart", "bookie-restart", "controller-restart"),
     "pause-drains": benchmark(plain, "drain"),
     "pause-faults": benchmark(plain, "frozen-member", "frozen-bookie", "frozen-store", "killed-store", "unreachable-node"),
     "pause-tls": benchmark(secured, "restart"),
