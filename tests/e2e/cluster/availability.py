@@ -50,7 +50,7 @@ def remove_store(bench: Bench, _run: int) -> list[str]:
 
 
 def freeze_member(bench: Bench, run: int) -> list[str]:
-    """Also hits a server whose session expires although it reaches a running member within 12 seconds.
+    """Freezes a member for 40 seconds. A server also counts as hit if another member rejects its session within 12 seconds.
 
     A follower reports heartbeats to the leader once per second, so the freeze can lose one. A server that knows only the Service
     and gets the frozen member again needs more than 13 seconds, and its restart fails the case.
