@@ -8,6 +8,7 @@
 #include "model/checksum.h"
 #include "program/kinds.h"
 #include "program/metadata.h"
+#include "program/render_config_read.h"
 #include "program/settings.h"
 #include "reconcile/ownership.h"
 #include "text/trim.h"
