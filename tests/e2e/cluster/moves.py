@@ -96,8 +96,10 @@ def update(cluster: Cluster, pravegagen: pathlib.Path, commit: str, by_plan: boo
     if by_plan:
         owner.changes("updated", {})
     else:
+        old_size_job = owner.stack.kubectl("get", "jobs", "-l", "app.kubernetes.io/component=zookeeper-size", "-o", "name").strip()
         with timed("updated"):
             owner.stack.survives(lambda: (owner.typist.types("pravegagen render cluster.yaml | kubectl apply --server-side -f -\n"), owner.stack.wait(900)))
+        owner.stack.kubectl("delete", old_size_job)  # The Job's name has changed, and kubectl does not prune.
         owner.typist.types("pravegagen diff --from-cluster cluster.yaml\n")
     print(f"      {owner.stack.written} acknowledged events were read back", flush=True)
     if set(counts.read_text().split(",")[:-1]) != {"2", "3"}:
