@@ -1074,7 +1074,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1376,7 +1376,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1678,7 +1678,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5

@@ -1157,7 +1157,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1462,7 +1462,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1767,7 +1767,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5

@@ -1096,7 +1096,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1398,7 +1398,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1700,7 +1700,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5

@@ -1043,7 +1043,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5

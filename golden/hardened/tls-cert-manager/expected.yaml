@@ -1315,7 +1315,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -1692,7 +1692,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5
@@ -2069,7 +2069,7 @@ spec:
         livenessProbe:
           failureThreshold: 4
           httpGet:
-            path: /heartbeat
+            path: /api/v1/bookie/is_ready
             port: http
           periodSeconds: 15
           terminationGracePeriodSeconds: 5

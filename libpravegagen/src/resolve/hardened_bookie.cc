@@ -166,7 +166,9 @@ void resolve_directories(const BookkeeperResource& resource, BookieModel& model)
 // The kernel accepts connections for a frozen JVM, so only an HTTP request shows that the bookie is alive. A user who changes the
 // HTTP server must replace the readiness probe, and gets a TCP liveness probe.
 void harden_bookie_probes(const Probes& probes, WorkloadModel& workload) {
-  if (hardened::replaces_probe(workload, names::kBookieContainer, "readinessProbe")) {
+  constexpr std::string_view kRunningPath = "/api/v1/bookie/is_ready";
+  const bool uses_tcp = hardened::replaces_probe(workload, names::kBookieContainer, "readinessProbe");
+  if (uses_tcp) {
     workload.liveness.tcp_port = std::string(kPortName);
   } else {
     workload.liveness.http_port = std::string(kHttpPortName);
@@ -174,8 +176,11 @@ void harden_bookie_probes(const Probes& probes, WorkloadModel& workload) {
   }
   hardened::set_timing(kBookieLiveness, probes.liveness_probe, workload.liveness);
   hardened::finish_probes(workload);
+  // If the bookie fails during its start, BookieServer.start returns and the process keeps answering /heartbeat. That path ends the
+  // startup probe, so that the liveness probe then restarts the bookie. A read-only bookie passes the liveness probe.
+  if (!uses_tcp) workload.liveness.http_path = kRunningPath;
   workload.readiness.http_port = std::string(kHttpPortName);
-  workload.readiness.http_path = "/api/v1/bookie/is_ready";
+  workload.readiness.http_path = kRunningPath;
   hardened::set_timing(kBookieReadiness, probes.readiness_probe, workload.readiness);
 }
 

@@ -38,6 +38,19 @@ def checksums(cluster: Cluster, *claims: str) -> str:
     return cluster.inside("sh", "-c", 'find "$@" -type f -exec sha256sum {} + | sort | grep .', "sh", *directories)
 
 
+def restarts_after_failed_start(owner: Owner) -> None:
+    """BookKeeper's process does not exit if it cannot replay the journal. Only the liveness probe can restart it after the cause is gone."""
+    stack, unreadable = owner.stack, "/bk/journal/current/7fffffffffffffff.txn"
+    stack.kubectl("exec", BOOKIE, "--", "mkdir", unreadable)
+    stack.kubectl("delete", "pod", BOOKIE)
+    wait_until("the start fails", 120, lambda: "" if "Exception while replaying journals" in stack.log(BOOKIE) else "no error in the log")
+    stack.kubectl("exec", BOOKIE, "--", "rmdir", unreadable)
+    with timed("the liveness probe restarts a bookie whose start failed"):
+        stack.wait(180)
+    if "failed liveness probe" not in stack.kubectl("get", "events", f"--field-selector=involvedObject.name={BOOKIE},reason=Killing"):
+        raise Failed("the bookie restarted without its liveness probe, so this check no longer reproduces the fault")
+
+
 def full_journal(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str, object]) -> None:
     owner = Sized(cluster, pravegagen, dict(settings))
     released = released_command(owner)
@@ -47,9 +60,10 @@ def full_journal(cluster: Cluster, pravegagen: pathlib.Path, settings: dict[str,
     written = Client(owner.stack, stream="filled", only="write", mebibytes=4096, rate=20, window=8, stall=40).finish(expected="stalled")
     print(f"      the manifests of 06c057b4: {summary(written)}", flush=True)
     bookies = owner.stack.kubectl("get", "pods", "-l", "component=bookie", "-o", "jsonpath={.items[*].metadata.name}").split()
-    is_blocked(owner, *(f"{pod}: VolumeFull: the journal" for pod in bookies), "CrashLoopBackOff")
+    is_blocked(owner, *(f"{pod}: VolumeFull: the journal" for pod in bookies))
     with timed("one apply repairs the cluster"):
         owner.typist.types(f"{owner.command('apply --yes')}\n{owner.command('diff --from-cluster')}\npravegagen status --wait=5m\n")
+    restarts_after_failed_start(owner)
     print(f"      {summary(Client(owner.stack, written['acknowledged'], stream='filled', only='read').finish())}", flush=True)
     owner.stack.serves()
 
