@@ -9,6 +9,7 @@ from cluster import ApiError
 from cluster.kubectl import Kubectl
 from cluster.objects import PVC, has_condition, merged
 from cluster.resources import BK, PV, ZK, resource
+from cluster.zookeeper import Ensemble
 from scenario_case import ScenarioCase, crash
 from scenarios import (
     ALL_KINDS,
@@ -188,6 +189,13 @@ class Scenarios(ScenarioCase):
         events.scale_to(self.world, "zk", 1)
         self.finish()
         self.assertLess(*(self.world.writes.index(self.writes(text)[0]) for text in ("replicas=3", "apply Job")))
+
+    def test_members_that_stop_without_leaving_are_removed(self):
+        for storage in ("persistence", "ephemeral"):
+            with self.subTest(storage), mock.patch.object(Ensemble, "stop"):
+                self.start(Deployment(storage, {ZK: {"replicas": 5, "storageType": storage}}, ("mode=operator",)), scale(ZK, 3))
+                self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+                self.assertEqual(self.cluster.ensemble_of("zk-0").members, {"zk-0", "zk-1", "zk-2"})
 
 
 class ClientScenarios(Scenarios):

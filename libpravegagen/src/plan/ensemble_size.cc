@@ -90,6 +90,18 @@ Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::ve
   return last;
 }
 
+void remove_stopped_members(const ComparedObject& ensemble, const RolloutState& state, std::vector<Action>& actions) {
+  if (size_job_of(ensemble, state) != nullptr || !items(at(ensemble.tree, {"spec", "volumeClaimTemplates"})).empty()) return;
+  const std::int64_t size = desired_replicas(ensemble.tree);
+  const std::int64_t previous = desired_replicas(state.before.find(ensemble)->tree);
+  const std::int64_t pods = live_pod_count(ensemble, state.live);
+  if (std::max(previous, pods) <= size) return;
+  // The update has waited for the pods that it removes, but not for those that an interrupted plan is still stopping.
+  for (std::int64_t i = pods - 1; i >= std::max(previous, size); --i) actions.push_back(steps::pod_gone(ensemble, i));
+  store_size(ensemble, state, actions);
+  actions.back().what = "Remove the stopped members of " + title_of(ensemble) + " from ZooKeeper's configuration";
+}
+
 bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions) {
   const ComparedObject* live = state.live.find(ensemble);
   if (live == nullptr || live->tree.find("status") == nullptr) return false;

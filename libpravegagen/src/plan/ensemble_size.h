@@ -18,6 +18,10 @@ void store_size(const ComparedObject& ensemble, const RolloutState& state, std::
 // follow the update of the StatefulSet.
 [[nodiscard]] Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);
 
+// In operator mode, the image's preStop hook waits for clients as long as the default grace period, so a member can stop and keep its vote.
+// The stage that deletes left-over PVCs removes such members. This function removes them from an ensemble without PVCs.
+void remove_stopped_members(const ComparedObject& ensemble, const RolloutState& state, std::vector<Action>& actions);
+
 // An ensemble that is down cannot store its size. For such an ensemble, the first function records the resize and returns true. The
 // second adds the stage that stores the size after the rollout.
 [[nodiscard]] bool postpone_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);

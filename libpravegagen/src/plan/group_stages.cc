@@ -104,7 +104,9 @@ class GroupPlanner {
     if (resized_) {
       // The record must outlast the wait, in case the ensemble fails meanwhile. Programs expect the stage to end with that wait.
       std::vector<Action>& gates = state_.out.stages.back().gates;
-      gates.insert(gates.end(), {*resized_, gates.back()});
+      const Action wait = gates.back();
+      remove_stopped_members(*first_of(group, is_workload), state_, gates);
+      gates.insert(gates.end(), {*resized_, wait});
     }
     if (expands) forbid_expansion(group, state_);
   }
