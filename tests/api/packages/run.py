@@ -26,7 +26,7 @@ def run(*command, **options):
 
 
 def build(source, environment):
-    """The packages, the static command and both libraries that a source folder gives."""
+    """The packages, the command and both libraries that a source folder gives."""
     packages = run(source / "scripts" / "package", env=environment).splitlines()
     command = run(source / "scripts" / "build", env=environment).splitlines()[-1]
     libraries = source / "build" / "release" / "libpravegagen"
@@ -77,8 +77,9 @@ def main():
     date = run("git", "-C", ROOT, "log", "-1", "--format=%ct").strip()
     made = build(ROOT, {**os.environ, "SOURCE_DATE_EPOCH": date})
     packages = [path for path in made if path.suffix == ".deb"]
-    if "statically linked" not in run("file", made[len(packages)]).replace("static-pie", "statically"):
-        sys.exit("the command of the release build needs shared libraries\n1 failed")
+    needed = set(re.findall(r"NEEDED +([\w+-]+)\.so", run("objdump", "--private-headers", made[len(packages)])))
+    if {name for name in needed if not name.startswith("ld-linux")} != {"libc", "libm"}:
+        sys.exit(f"the command of the release build needs {sorted(needed)}, not only the C library\n1 failed")
     run("lintian", "--allow-root", "--fail-on", "error,warning", *packages)
     # Their dependencies are what this machine has, so that nothing has to be fetched.
     run("apt-get", "--simulate", "--no-install-recommends", "install", *packages)
