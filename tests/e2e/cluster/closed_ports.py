@@ -16,11 +16,16 @@ PROBES = (("stranger", "other", PROMETHEUS, None), ("false-job", "other", "app.k
           ("neighbor", "monitoring", "app=grafana", None), ("prometheus", "monitoring", PROMETHEUS, "`metrics`"),
           ("application", "default", "app=test-client", "`clients`"))
 CONNECT = 'for target; do (timeout 10 bash -c "exec 3<>/dev/tcp/$target" 2>/dev/null && echo "$target") & done; wait'
+# An RMI server answers this handshake with the letter N.
+HANDSHAKE = r'exec 3<>"/dev/tcp/$1"; (printf "JRMI\0\2K" >&3; timeout 10 head -c1 <&3) || true'
+# Stands for any port that Linux assigns, which it does from 32768.
+RANDOM = 0
 
 
 def documented_ports() -> dict[tuple[str, int], str]:
-    rows = re.findall(r"(?m)^\| ([A-Z][\w ]+) \| ([\d, ]+) \|.*\|(.*)\|$", (ROOT / "docs/network.md").read_text())
-    return {(component.lower().replace(" ", "-"), int(port)): peers for component, ports, peers in rows for port in ports.split(",")}
+    rows = re.findall(r"(?m)^\| ([A-Z][\w ]+) \| ([\d, ]+|Random) \|.*\|(.*)\|$", (ROOT / "docs/network.md").read_text())
+    return {(component.lower().replace(" ", "-"), RANDOM if port == "Random" else int(port)): peers
+            for component, ports, peers in rows for port in ports.split(",")}
 
 
 def listening_ports(owner: Owner) -> dict[str, tuple[str, int]]:
@@ -29,7 +34,7 @@ def listening_ports(owner: Owner) -> dict[str, tuple[str, int]]:
     for pod in (pod for pod in owner.stack.pods() if pod["status"]["phase"] == "Running"):
         table = owner.stack.kubectl("exec", pod["metadata"]["name"], "--", "sh", "-c", "cat /proc/net/tcp*")
         for port in (int(text, 16) for text in re.findall(r":(\w{4}) \w+:0000 0A ", table)):
-            found[f"{pod['status']['podIP']}/{port}"] = (pod["metadata"]["labels"]["app.kubernetes.io/component"], port)
+            found[f"{pod['status']['podIP']}/{port}"] = (pod["metadata"]["labels"]["app.kubernetes.io/component"], port if port < 32768 else RANDOM)
     return found
 
 
@@ -60,6 +65,23 @@ def check_metrics(cluster: Cluster, sockets: dict[str, tuple[str, int]]) -> None
                 raise Failed(f"{component} has no series {series}")
 
 
+def check_jmx(owner: Owner, sockets: dict[str, tuple[str, int]]) -> None:
+    """JMX answers its own pod and refuses another one, even if no policy is in the way."""
+    def bash(namespace: str, pod: str, script: str, *words: str) -> str:
+        return owner.stack.cluster.kubectl("exec", "-n", namespace, pod, "--", "bash", "-c", script, "-", *words)
+
+    pods = {pod["status"]["podIP"]: pod["metadata"]["name"] for pod in owner.stack.pods() if pod["status"]["phase"] == "Running"}
+    targets = {target for target, (_, port) in sockets.items() if port == RANDOM}
+    owner.stack.apply({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "open"},
+                       "spec": {"podSelector": {}, "ingress": [{}]}})
+    wait_until("the ports of JMX are open", 60, lambda: " ".join(targets - set(bash("other", "stranger", CONNECT, *targets).split())))
+    for target in targets:
+        answers = bash("default", pods[target.split("/")[0]], HANDSHAKE, target), bash("other", "stranger", HANDSHAKE, target)
+        if answers != ("N", ""):
+            raise Failed(f"JMX of {sockets[target][0]} answers its own pod and another one with {answers}")
+    owner.stack.kubectl("delete", "networkpolicy", "open")
+
+
 def check_admin_server(owner: Owner) -> None:
     def request(command: str, *flags: str) -> str:
         return owner.stack.kubectl("exec", "zookeeper-0", "--", "curl", "-sS", *flags, f"localhost:8080/commands/{command}")
@@ -82,6 +104,7 @@ def closed_ports(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     sockets = listening_ports(owner)
     check_ports(cluster, sockets)
     check_metrics(cluster, sockets)
+    check_jmx(owner, sockets)
     check_admin_server(owner)
     owner.changes("a bookie is removed", {f"{BK}.replicas": 4})
     with timed("teardown deletes the cluster and its data"):
