@@ -212,7 +212,7 @@ delete_object() {
   IFS=, read -r uid namespace deleted <<<"$fields"
   target=${target:-${3:-$uid}}
   [[ $fields && $uid == "$target" ]] || return 0
-  preconditions || return
+  [[ $deleted && $4 == Orphan ]] || preconditions || return
   if [[ -z $deleted || ${6-} ]]; then
     delete_uid "$1" "${2/@/$namespace}" "$uid" "$4" "${6-}" || return
     read_fields '{.metadata.uid}' "$1"

@@ -7,7 +7,7 @@ import events
 import pytest
 from cluster import ApiError
 from cluster.kubectl import Kubectl
-from cluster.objects import PVC, has_condition, merged
+from cluster.objects import PVC, has_condition, is_deleting, merged
 from cluster.resources import BK, PV, ZK, resource
 from cluster.zookeeper import Ensemble
 from scenario_case import ScenarioCase, crash
@@ -274,6 +274,24 @@ class ClientScenarios(Scenarios):
 
 
 class KubectlScenarios(ClientScenarios):
+    def test_stateful_set_is_recreated_if_its_deletion_ends_between_two_reads(self):
+        def run_and_release(kubectl, command, run=Kubectl.run):
+            result, current = run(kubectl, command), self.cluster.get("StatefulSet", "zk")
+            if command.verb == "get" and current and is_deleting(current):
+                self.reads_left -= 1
+                if self.reads_left == 0:
+                    self.cluster.patch("StatefulSet", "zk", {"metadata": {"finalizers": ["orphan"]}})
+                    self.cluster.settle()
+            return result
+
+        for reads in (1, 2, 3):
+            self.start(ZOOKEEPER, Change("restart with larger volumes", merged(CONFIGURE_ZOOKEEPER.patch, {ZK: {"persistence": {"spec": volume("40Gi")}}})))
+            self.cluster.patch("StatefulSet", "zk", {"metadata": {"finalizers": ["example.com/slow"]}})
+            self.reads_left = reads
+            with self.subTest(reads), mock.patch.object(Kubectl, "run", run_and_release):
+                outcome = self.driver.run(self.world)
+                self.assertEqual((outcome.state, self.reads_left), ("done", 0), outcome.message)
+
     def test_deletion_works_without_raw_requests(self):
         def run_behind_proxy(kubectl, command, run=Kubectl.run):
             if "raw" not in command.flags:

@@ -230,6 +230,8 @@ class ActionRun {
   Outcome remove(std::string_view propagation, const op::Delete& options) {
     if (!read() || (is_foreign(object_) && !target_.has_pods())) return {};
     target_.uid = metadata_text(object_, "uid");
+    // The preconditions read the workload again, and would report it as missing if this deletion has just finished.
+    if (is_being_deleted(object_) && action_.is<op::Orphan>()) return wait_for(target_, "still exists");
     if (is_being_deleted(object_) && !options.force) return options.waits ? guarded(wait_for(target_, "still exists")) : Outcome();
     Write request = deletion(object_, propagation);
     if (options.force) request.body.set("gracePeriodSeconds", std::int32_t{0});
