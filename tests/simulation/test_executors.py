@@ -338,6 +338,38 @@ class ReconcileTest(Scenarios, unittest.TestCase):
 class ApplyTest(KubectlScenarios, unittest.TestCase):
     executor = "apply"
 
+    def interrupt_strategy_restore(self, patch):
+        """Patches the StatefulSet between the replace and the apply that end its rollout. Returns the outcome of one run."""
+        def admit(obj):
+            if obj["kind"] == "StatefulSet":
+                container = obj["spec"]["template"]["spec"]["containers"][0]
+                container["image"] = "mirror.example.com/" + container["image"].removeprefix("mirror.example.com/")
+            return obj
+
+        def run_and_patch(kubectl, command, run=Kubectl.run):
+            was_held, result = is_held(), run(kubectl, command)
+            if command.verb == "replace" and was_held and not is_held():
+                patched.append(self.cluster.commit(merged(self.cluster.get("StatefulSet", "zk"), patch)))
+            return result
+
+        def is_held():
+            return self.cluster.get("StatefulSet", "zk")["spec"]["updateStrategy"]["type"] == "OnDelete"
+
+        patched = []
+        self.start(ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+        self.cluster.admit = admit
+        with mock.patch.object(Kubectl, "run", run_and_patch):
+            outcome = self.driver.run(self.world)
+        self.assertEqual(len(patched), 1, format_trace(self.world))
+        return outcome
+
+    def test_status_update_does_not_stop_the_end_of_a_rollout(self):
+        outcome = self.interrupt_strategy_restore({"status": {"collisionCount": 1}})
+        self.assertEqual(outcome.state, "done", outcome.message)
+
+    def test_spec_change_stops_the_end_of_a_rollout(self):
+        self.assertIn("Another program", self.interrupt_strategy_restore({"spec": {"minReadySeconds": 7}}).message)
+
     def test_failed_create_event_ends_the_wait_early(self):
         def reject_pod(world, _):
             job = world.cluster.get("Job", world.last_written)

@@ -6,6 +6,7 @@
 #include "compare/foreign_fields.h"
 #include "execution/writes.h"
 #include "plan/sync_tool.h"
+#include "program/metadata.h"
 #include "value/json_writer.h"
 
 namespace cli {
@@ -13,6 +14,8 @@ namespace cli {
 namespace {
 
 using pvg::Value;
+
+constexpr int kConflictRetries = 5;
 
 std::string manager_or_default(const std::string& manager) { return manager.empty() ? "kubectl" : manager; }
 
@@ -44,6 +47,11 @@ bool keep_annotations(const pvg::execution::Write& write, Value& replacement) {
   }
   if (!annotations.is_null()) replacement.find("metadata")->set("annotations", std::move(annotations));
   return removes;
+}
+
+bool is_newer_with_same_content(const Value& current, const Value& previous) {
+  return metadata_text(current, "uid") == metadata_text(previous, "uid") && content_digest(current) == content_digest(previous) &&
+         metadata_text(current, "resourceVersion") != metadata_text(previous, "resourceVersion");
 }
 
 // Makes `manager` the only owner of the rendered fields, so that a later apply removes the fields that its manifest no longer sets.
@@ -101,10 +109,19 @@ Session::Reply update_object(Session& session, const pvg::execution::Write& writ
   const bool removes_annotation = keep_annotations(write, replacement);
   const Session::Words replace = {"replace", "-f", "-", "-o", "json"};
   const Value replaced = write.difference.is_null() ? Value() : dry_run_fields(session, target, replace, replacement);
-  if (!replaced.is_null() && (removes_annotation || !(replaced == dry_run_fields(session, target, apply, manifest)))) {
+  const bool is_replaced = !replaced.is_null() && (removes_annotation || !(replaced == dry_run_fields(session, target, apply, manifest)));
+  if (is_replaced) {
     if (Session::Reply reply = send(replace, replacement); reply.failure) return reply;
   }
   Session::Reply reply = send(apply, manifest);
+  // A controller answers the replace with a status update, which conflicts with the apply. The executor cannot retry that apply, because
+  // its preconditions describe the object before the replace.
+  for (int i = 0; is_replaced && reply.failure && i < kConflictRetries; ++i) {
+    Value current = Transport(session).find(target);
+    if (!is_newer_with_same_content(current, live)) break;
+    live = std::move(current);
+    reply = send(apply, manifest);
+  }
   // If the replace was rejected, the entries of the other installers still show which fields a later update must remove.
   if (!reply.failure && (write.difference.is_null() || !replaced.is_null()))
     remove_other_installers(session, target, manager_or_default(write.field_manager), is_autoscaled);
