@@ -171,7 +171,8 @@ def update_released(s: SmallCluster) -> None:
     s.run()
     s.expect_no_changes()
     s.expect_kept(PVC, claims)
-    s.expect_kept("Pod", members)
+    if "--mode=operator" in s.flags:  # In hardened mode, ZooKeeper's pod template has changed since that commit.
+        s.expect_kept("Pod", members)
     expect("BK_flushInterval" not in s.objects("ConfigMap")["bk-bookie"]["data"], "the removed option is still set")
     expect({pod["spec"]["containers"][0]["image"] for pod in s.objects("Pod", "pv-*").values()} == {"pravega/pravega:0.13.1"}, "a pod was not upgraded")
     s.run(s.teardown())
