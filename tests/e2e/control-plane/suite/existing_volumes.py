@@ -30,9 +30,13 @@ def stopped(s: SmallCluster) -> None:
 
 
 def sync_new_directory(s: SmallCluster) -> None:
-    """The API server accepts the ConfigMap with the new directory, and rejects the StatefulSet with its volume."""
+    """Without the guard, the API server accepts the ConfigMap with the new directory and rejects the StatefulSet. A permit has the same effect."""
     s.deploy(s.deployment())
     s.edit({DIRECTORIES: "/bk/ledgers,/bk/ledgers1"})
+    (config,) = (one for one in s.rendered() if (one["kind"], one["metadata"]["name"]) == ("ConfigMap", "bk-bookie"))
+    config["metadata"].setdefault("annotations", {})["pravegagen.io/permit-change"] = "1"
+    s.cluster.file("permitted", [config])
+    s.run("kubectl apply --server-side -f permitted.yaml")
     s.run("pravegagen render input.yaml | kubectl apply --server-side -f -", 1)
     expect("/bk/ledgers1" in s.objects("ConfigMap")["bk-bookie"]["data"]["BK_ledgerDirectories"], "the ConfigMap was not applied")
 
