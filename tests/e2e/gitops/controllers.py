@@ -93,7 +93,8 @@ class Repository:
 
 
 class Application(Repository):
-    def create(self, *sync_options: str) -> None:
+    def create(self, *sync_options: str, **source: object) -> None:
+        """The keyword arguments replace fields of `spec.source`."""
         application = yaml.safe_load((ROOT / "integrations/argocd/application.yaml").read_text().replace("registry.example.com", "localhost"))
         spec = application["spec"]
         application["metadata"]["name"] = spec["destination"]["namespace"] = self.name
@@ -104,6 +105,7 @@ class Application(Repository):
         if self.route == "operator":
             del spec["source"]["plugin"]
             spec["source"]["directory"] = {"recurse": True}
+        spec["source"].update(source)
         self.kubectl("create", "-f", "-", text=json.dumps(application))
 
     def patch(self, patch: Any) -> None:

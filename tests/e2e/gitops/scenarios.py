@@ -4,19 +4,21 @@ from __future__ import annotations
 import json
 import pathlib
 import re
+import shutil
 import subprocess
 import time
 from collections.abc import Callable
 from typing import Any
 
 import yaml
-from controllers import HERE, Kustomization
+from controllers import HERE, ROOT, Kustomization
 from hook_pods import OTHER_RELEASE
 from suite.live import ready, wait_until
 from suite.planning import BK, PV, ZK, edited
 
 CONFIG, PVC = "RenderConfig", "PersistentVolumeClaim"
 BOOKIES, STORES = "bookkeeper-bookie", "pravega-pravega-segment-store"
+HOOK_IMAGE = "localhost/pravegagen:0.1.0"
 Changes = dict[tuple[str, str], object]
 OPTION = (BK, "spec/options/flushInterval")
 LARGER = {(BK, "spec/storage/ledgerVolumeClaimTemplate/resources/requests/storage"): "20Gi"}
@@ -146,13 +148,45 @@ def image(cluster: Deployment) -> None:
     application.set_hook_image(OTHER_RELEASE)
     cluster.commit({OPTION: "20000"})
     cluster.await_report("argocd app terminate-op")
-    application.set_hook_image("localhost/pravegagen:0.1.0")
+    application.set_hook_image(HOOK_IMAGE)
     retries = application.retries()
     wait_until("two more retries", 300, lambda: None if application.retries() >= retries + 2 else application.problems() or "it is healthy", 2)
     assert not cluster.has_option(), "a retry has used the new image, so the hook's message and the manual are outdated"
     application.terminate_operation()
     cluster.settle("the sync with the corrected image", cluster.has_option)
     cluster.passed("a corrected hookImage takes effect after terminate-op")
+
+
+def environment(cluster: Deployment) -> None:
+    """The plugin's parameter selects an environment with one bookie more than the base."""
+    application = cluster.repository
+    cluster.resources.append({"apiVersion": "pravegagen.io/v1alpha1", "kind": "RenderMatrix", "metadata": {"name": "matrix"},
+                              "spec": {"environments": [{"name": "prod", "settings": [f"{BK}.spec.replicas=6"]}]}})
+    cluster.commit(THREE_MEMBERS)
+    plugin = {"name": "pravegagen", "parameters": [{"name": "hookImage", "string": HOOK_IMAGE}, {"name": "environment", "string": "prod"}]}
+    application.create(plugin=plugin)
+    cluster.settle("the environment", lambda: len(cluster.pods(BOOKIES)) == 6)
+    cluster.passed("the environment is installed")
+    bookies = cluster.uids(BOOKIES)
+    application.set_hook_image(HOOK_IMAGE)  # This replaces all parameters.
+    cluster.await_report("PVG1922")
+    assert cluster.uids(BOOKIES) == bookies, "the sync without an environment removed a bookie"
+    cluster.passed("a sync without the environment is blocked")
+
+
+def jsonnet(cluster: Deployment) -> None:
+    """Argo CD evaluates the example of docs/jsonnet.md with the settings of that page, and the operator installs the result."""
+    page, application = (ROOT / "docs/jsonnet.md").read_text(), cluster.repository
+    (example,) = re.findall(r"(?s)```jsonnet\n(// cluster\.jsonnet.*?)```", page)
+    (settings,) = re.findall(r"(?s)```yaml\n(source:.*?)```", page)
+    source, library = yaml.safe_load(settings)["source"], "github.com/OWNER/pravegagen/jsonnet-lib"
+    application.file = application.directory / source["path"] / "cluster.jsonnet"
+    shutil.copytree(ROOT / "jsonnet-lib", application.file.parent / "vendor" / library)
+    application.kubectl("-n", cluster.namespace, "create", "secret", "generic", "s3")
+    application.commit(re.sub("eu-west-1(?=[abc])", "zone-", example).replace("import '", f"import '{library}/"))
+    application.create(**source)
+    cluster.settle("the example", lambda: len(cluster.pods(STORES)) == 6)
+    cluster.passed("the Jsonnet example is installed")
 
 
 def requests(cluster: Deployment) -> None:

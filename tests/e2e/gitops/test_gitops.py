@@ -18,7 +18,7 @@ from suite.plane import large_plane
 # The words of a name are the tool, the route and the scenario. With "ssa", Argo CD applies on the server side.
 CASES = ("argocd-hook-commits", "argocd-operator-commits", "flux-operator-commits", "argocd-plain-guarded", "flux-plain-guarded",
          "argocd-hook-requests-ssa", "argocd-plain-shared", "argocd-plain-shared-ssa", "flux-plain-shared", "argocd-hook-short",
-         "argocd-hook-image")
+         "argocd-hook-image", "argocd-hook-environment", "argocd-operator-jsonnet")
 CLONE_NEWNET = 0x40000000
 NAME = "pravegagen-operator"
 
