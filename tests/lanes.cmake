@@ -140,7 +140,7 @@ plane_test(killed-scripts 2 test_killed_scripts SECONDS 130)
 plane_test(controllers 2 "test_behaviour;test_adoption" SECONDS 120)
 plane_test(newest-controller 2 TestNewestController SECONDS 120)
 plane_test(guard 1 test_guard integrations SECONDS 100)
-plane_test(api-server 3 "test_batch;test_definitions" SECONDS 120)
+plane_test(api-server 3 "test_batch;test_definitions;test_gallery_resources" SECONDS 120)
 lane_test(docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library LOCKS servers-3
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
 lane_test(operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator}::test_scenarios)

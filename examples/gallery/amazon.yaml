@@ -4,6 +4,7 @@
 # to internet-facing.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   lint:
     waivers:

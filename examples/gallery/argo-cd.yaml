@@ -3,6 +3,7 @@
 # ReadWriteMany.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   for: argocd
 ---

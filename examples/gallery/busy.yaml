@@ -2,6 +2,7 @@
 # the StorageClasses `fast` and `large`.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   autoscaling: {segmentStore: {min: 6, max: 12, cpu: 70}}
 ---

@@ -2,6 +2,7 @@
 # Requires the image pull Secret `registry`.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   images: {registry: registry.example.com, pullSecrets: [registry]}
   networkPolicy: {enabled: true}

@@ -2,6 +2,7 @@
 # fails. `pravegagen init` writes a variant that needs less memory.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec: {nodes: 1}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

@@ -3,6 +3,7 @@
 # and CLIENT_ID.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   zones: [europe-west3-a, europe-west3-b, europe-west3-c]
 ---

@@ -2,6 +2,7 @@
 # this file.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   monitoring: {podMonitor: true, rules: true, dashboard: true}
 ---

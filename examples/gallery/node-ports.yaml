@@ -2,6 +2,7 @@
 # Authentication is off, so restrict the ports 30008, 30009 and 30010 to 30012 with a firewall.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   lint:
     waivers:

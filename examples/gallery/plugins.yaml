@@ -2,6 +2,7 @@
 # the image with your own, which must contain /bin/sh and cp; docs/plugins.md has an example. Requires the same Secrets as users.yaml.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   networkPolicy: {enabled: true}   # Authentication does not protect ZooKeeper and the bookies.
 ---

@@ -2,6 +2,7 @@
 # in each zone. These nodes may have the taint pool=bookies:NoSchedule.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   zones: [eu-1a, eu-1b, eu-1c]
   minDomains: 3

@@ -2,6 +2,7 @@
 # one zone would stop writes.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   zones: [eu-1a, eu-1b, eu-1c]
   minDomains: 3

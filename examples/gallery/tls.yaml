@@ -2,6 +2,7 @@
 # named `ca`, and a Secret `key-stores` with the key store password in the key `password`.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   certManager: {issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}
 ---

@@ -3,6 +3,7 @@
 # credentials that the components use with each other. `controller-tls` and `segment-store-tls` contain the certificates.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
 spec:
   networkPolicy: {enabled: true}   # Authentication does not protect ZooKeeper and the bookies.
 ---

@@ -54,6 +54,16 @@ def test_definitions(start_plane, pravegagen, thorough, tmp_path):
         pod_values.run(plane, report, pravegagen)
 
 
+def test_gallery_resources(start_plane):
+    """Users of the operator give the files of the gallery to kubectl."""
+    plane = start_plane(api_only=True)
+    for command in (["create", "-f", cases.ROOT / "operator/chart/crds"], ["create", "namespace", "streams"],
+                    ["wait", "--for=condition=Established", "--timeout=2m", "crd", "--all"],
+                    ["create", "--dry-run=server", "-f", cases.ROOT / "examples/gallery"]):
+        done = plane.kubectl(*command)
+        assert done.returncode == 0, done.stderr
+
+
 def test_random_stacks(start_plane, pravegagen, built, pytestconfig, tmp_path):
     with Report() as report:
         random_stacks.run(start_plane(api_only=True), report, pravegagen, built("tests/random_resources"), 150, pytestconfig.getoption("seed"), tmp_path)
