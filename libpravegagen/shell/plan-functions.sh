@@ -64,19 +64,16 @@ read_pods() {
 # Usage: pods_ready SET COUNT STRICT [exact]
 pods_ready() {
   [ "${MISSING_PODS-}" != accepted ] || return 0
-  local i tolerated=none
+  local i is_strict=$3
   read_workload "statefulset/$1"
   [ -z "${4-}" ] || ((desired <= $2)) || plan_outdated "statefulset/$1 has $desired replicas"
-  if ! "$3"; then
-    ((ready > 0)) || return 0
-    [ "$current" = "$latest" ] || tolerated=$latest
-  fi
+  "$is_strict" || ((ready > 0)) || return 0
   ((desired >= $2)) || plan_outdated "statefulset/$1 has $desired replicas"
   read_pods "$1" $(($2 ? $2 : desired))
   for ((i = ($2 ? $2 : desired) - 1; i >= 0; i--)); do
     if [ "${states[i]}" = ready ]; then
-      [ "$policy" != Parallel/RollingUpdate ] || tolerated=none
-    elif [ "${revisions[i]}" != "$tolerated" ]; then
+      [ "$policy" != Parallel/RollingUpdate ] || is_strict=true
+    elif "$is_strict" || [[ ${revisions[i]:-$current} == "$current" || $policy != */OnDelete && ${revisions[i]} != "$latest" ]]; then
       not_yet "Pod $1-$i is not ready. If this change is the fix, set the environment variable MISSING_PODS=accepted." || return
     fi
   done

@@ -35,6 +35,7 @@ from world import Event
 
 pytestmark = pytest.mark.usefixtures("driver")
 STORES = "pravega-pravega-segment-store"
+MISSING_ZOOKEEPER = Change("use a missing image", {ZK: {"image": {"repository": "missing/zookeeper"}}})
 
 
 def scaling(name, replicas):
@@ -183,6 +184,17 @@ class Scenarios(ScenarioCase):
         self.assert_rejected("PVG1904")
         self.world.input = self.world.old_input
         self.finish()
+
+    def test_interrupted_fix_replaces_the_broken_pod(self):
+        for deployment, broken, fix in ((HARDENED, upgrade(BK, "4.17.4-missing"), NO_CHANGE),
+                                        (HARDENED, upgrade(PV, "0.13.0-missing"), NO_CHANGE),
+                                        (OPERATOR_MODE, upgrade(BK, "0.13.0-missing"), NO_CHANGE),
+                                        (ZOOKEEPER, MISSING_ZOOKEEPER, NO_CHANGE), (ZOOKEEPER, MISSING_ZOOKEEPER, CONFIGURE_ZOOKEEPER)):
+            self.start(deployment, broken)
+            self.assertEqual(self.driver.run(self.world).state, "blocked")
+            self.world.input = Input(deployment, fix)
+            self.world.pending.append(Event(events.kill, "StatefulSet/.* template"))
+            self.finish()
 
     def test_stopped_members_start_before_the_size_is_stored(self):
         self.start(ZOOKEEPER, NO_CHANGE)

@@ -15,6 +15,13 @@ Outcome wait_for_count(std::int64_t count, std::int64_t total, std::string_view 
 
 ObjectRef stateful_set(const std::string& namespace_, const std::string& name) { return {"apps/v1", "StatefulSet", namespace_, name}; }
 
+// With OnDelete, a broken pod keeps its revision after an interrupted plan has written the fix.
+bool is_from_unfinished_rollout(const Value& pod, const Value& set) {
+  const std::string_view revision = at(pod, {"metadata", "labels"}).text_at("controller-revision-hash");
+  return !revision.empty() && revision != at(set, "status").text_at("currentRevision") &&
+         (updates_on_delete(set) || has_latest_revision(pod, set));
+}
+
 }  // namespace
 
 Outcome wait_for(const ObjectRef& object, std::string_view state) { return {Verdict::wait, concat({object.title(), " ", state})}; }
@@ -61,7 +68,7 @@ Outcome check_job(const Value& job) {
   return {.verdict = Verdict::wait, .detail = runs ? "The Job has not finished" : "The Job has no running pod", .is_working = runs};
 }
 
-// A pod that the latest rollout broke is tolerated only if the next rollout replaces it before it stops a ready pod.
+// A pod that an unfinished rollout broke is tolerated only if the next rollout replaces it before it stops a ready pod.
 Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Cluster& cluster, const Policy& policy) {
   if (policy.accepts_missing_pods) return {};
   const ObjectRef name = stateful_set(namespace_, required.set);
@@ -70,14 +77,14 @@ Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Clu
   if (required.is_exact && desired_replicas(set) > required.replicas) return unexpected_count(set);
   const Value& status = at(set, "status");
   if (!required.strict && integer_at(status, {"readyReplicas"}) == 0) return {};
-  bool tolerates_updated = !required.strict && status.text_at("updateRevision") != status.text_at("currentRevision");
+  bool tolerates_updated = !required.strict;
   if (required.replicas > desired_replicas(set)) return unexpected_count(set);
   const std::vector<Value> pods = cluster.pods(name, required.replicas > 0 ? required.replicas : desired_replicas(set));
   for (std::int64_t i = std::ssize(pods) - 1; i >= 0; --i) {
     const Value& pod = pods[static_cast<std::size_t>(i)];
     if (is_pod_ready(pod)) {
       tolerates_updated = tolerates_updated && !rolls_in_parallel(set);
-    } else if (!tolerates_updated || !has_latest_revision(pod, set)) {
+    } else if (!tolerates_updated || !is_from_unfinished_rollout(pod, set)) {
       return {.verdict = Verdict::wait, .detail = "Pod " + name.pod(i).name + " is not ready", .awaits_missing_pod = true};
     }
   }

@@ -18,7 +18,7 @@ void store_size(const ComparedObject& ensemble, const RolloutState& state, std::
 // follow the update of the StatefulSet.
 [[nodiscard]] Action begin_resize(const ComparedObject& ensemble, RolloutState& state, std::vector<Action>& actions);
 
-// In operator mode, the image's preStop hook waits for clients as long as the default grace period, so a member can stop and keep its vote.
+// In operator mode, the preStop hook can spend the whole grace period waiting for clients. The member then stops but keeps its vote.
 // The stage that deletes left-over PVCs removes such members. This function removes them from an ensemble without PVCs.
 void remove_stopped_members(const ComparedObject& ensemble, const RolloutState& state, std::vector<Action>& actions);
 
