@@ -10,7 +10,9 @@
 namespace pvg::execution {
 
 Execution::Execution(const Value& saved)
-    : cursor_{std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"})), at(saved, "hasAnswers") == Value(true)},
+    : cursor_{.next_ordinal = std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"})),
+              .has_answers = at(saved, "hasAnswers") == Value(true),
+              .restart_record = std::string(saved.text_at("restartRecord"))},
       seen_states_(items(at(saved, "seenStates"))),
       progressed_at_(integer_at(saved, {"progressedAt"})),
       worked_at_(integer_at(saved, {"workedAt"})) {
@@ -28,6 +30,7 @@ Value Execution::saved() const {
   return Value::map({{"tasks", std::move(list)},
                      {"nextOrdinal", cursor_.next_ordinal},
                      {"hasAnswers", cursor_.has_answers},
+                     {"restartRecord", cursor_.restart_record},
                      {"seenStates", seen_states_},
                      {"progressedAt", progressed_at_},
                      {"workedAt", worked_at_}});

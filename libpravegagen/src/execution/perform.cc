@@ -238,14 +238,23 @@ class ActionRun {
     return guarded(writing(std::move(request), options.waits));
   }
 
-  // For a restart, an annotation lists the old pods, so that an interrupted restart does not restart a pod twice.
+  // An annotation lists the generation and the old pods, so that an interrupted restart does not restart a pod twice. The cursor has a
+  // copy, because this action runs again if the reply to the write that removes the annotation is lost.
+  Outcome record_restart() {
+    std::string& record = cursor_.restart_record;
+    const std::string_view annotation = annotation_text(object_, kRestartAnnotation);
+    if (!annotation.empty()) record = annotation;
+    if (const std::string generation = std::to_string(generation_of(object_)); split(record, ' ').front() != generation) {
+      record = generation;
+      for (const Value& pod : pods_) record.append(" ").append(metadata_text(pod, "uid"));
+    }
+    return record == annotation ? Outcome() : writing(patch(annotation_patch(kRestartAnnotation, record)), true);
+  }
+
   Outcome replace_pods(Replacement kind) {
     if (Outcome out = read_pods(); !is_met(out)) return out;
-    const std::vector<std::string_view> recorded = split(annotation_text(object_, kRestartAnnotation), ' ');
-    if (std::string record = std::to_string(generation_of(object_)); kind == Replacement::restart && recorded.front() != record) {
-      for (const Value& pod : pods_) record.append(" ").append(metadata_text(pod, "uid"));
-      return writing(patch(annotation_patch(kRestartAnnotation, std::move(record))), true);
-    }
+    if (Outcome out = kind == Replacement::restart ? record_restart() : Outcome(); !is_met(out)) return out;
+    const std::vector<std::string_view> recorded = split(cursor_.restart_record, ' ');
     // During a rolling update, the controller recreates low ordinals with the previous revision. They are then left to it.
     const bool ascends = kind == Replacement::ascending;
     const auto is_old = [&](const Value& pod) {

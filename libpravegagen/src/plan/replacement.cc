@@ -92,12 +92,13 @@ class Replacement {
                                                        : "stops the plan if an entry has no surviving replica";
       run_server_job(check, purpose, true, stage.actions);
       // Kubernetes keeps a PVC until its pod is gone, and the StatefulSet does not create a pod while one of its PVCs is being deleted.
+      // Each deletion checks the pod again. If it is repeated after a lost reply, the names can already belong to the new server.
+      const std::string unready_pod = is_ready ? "" : name_;
       for (const std::string& claim : pod_.claims()) {
-        stage.actions.push_back(steps::request_claim_removal(pod_.set.namespace_, claim));
-        if (!is_ready && claim == pod_.claims().front()) stage.actions.back().preconditions.unready_pod = name_;
+        stage.actions.emplace_back(steps::request_claim_removal(pod_.set.namespace_, claim)).preconditions.unready_pod = unready_pod;
         if (is_ready) expect_claim(claim, stages);
       }
-      stage.actions.push_back(steps::delete_pod(pod_.set, pod_.ordinal, !is_ready));
+      stage.actions.emplace_back(steps::delete_pod(pod_.set, pod_.ordinal, !is_ready)).preconditions.unready_pod = unready_pod;
       if (is_ready) stage.actions.back().preconditions.ready_pods = peers();
     }
     stage.actions.push_back(steps::pod_ready(pod_.set, pod_.ordinal));
