@@ -18,6 +18,7 @@
 #include "health/live_state.h"
 #include "operations/action_json.h"
 #include "operations/guard_permits.h"
+#include "operations/steps.h"
 #include "plan/conflicts.h"
 #include "plan/helm_release.h"
 #include "plan/replacement.h"
@@ -206,7 +207,7 @@ std::string zookeeper_image(const ZookeeperResource* linked, const Platform& pla
 }
 
 // Where long-term data is that no object of ours has: empty when one does.
-std::string storage_outside(const PravegaResource& resource, const std::vector<ComparedObject>& objects) {
+std::string storage_outside(const PravegaResource& resource, const ObjectIndex& objects) {
   const LongTermStorage storage = value_or_empty(pravega_of(resource).longterm_storage);
   const auto bucket = [](const auto& place) { return "the bucket " + value_or_empty(place.bucket); };
   if (storage.ecs) return bucket(*storage.ecs);
@@ -217,9 +218,7 @@ std::string storage_outside(const PravegaResource& resource, const std::vector<C
   if (storage.custom) return "the location set in spec.pravega.longtermStorage.custom";
   if (!storage.filesystem || !storage.filesystem->persistent_volume_claim) return {};
   const std::string_view claim = storage.filesystem->persistent_volume_claim->text_at("claimName");
-  const bool is_ours = std::any_of(objects.begin(), objects.end(), [&](const ComparedObject& object) {
-    return object.kind == "PersistentVolumeClaim" && object.name == claim && object.namespace_ == resource.namespace_;
-  });
+  const bool is_ours = objects.find(named_claim(resource.namespace_, std::string(claim))) != nullptr;
   return claim.empty() || is_ours ? std::string() : "PersistentVolumeClaim " + std::string(claim);
 }
 
@@ -231,6 +230,7 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
     if (is_workload(object)) workloads.emplace(object.node->origin, &object);
   }
   effective::RenderedServers servers(run.graph);
+  const ObjectIndex index(objects);
   std::vector<ClusterMetadata> out;
   for (std::size_t i = 0; i < run.program.pravega.size(); ++i) {
     const PravegaResource& resource = run.program.pravega[i];
@@ -238,7 +238,7 @@ std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<
     const std::string image = zookeeper_image(linked, run.platform);
     const ComparedObject* ensemble = linked == nullptr ? nullptr : workloads[linked->document];
     const bool is_beside = ensemble != nullptr && ensemble->namespace_ == resource.namespace_;
-    out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, storage_outside(resource, objects),
+    out.push_back({resource.name, resource.namespace_, resource.spec.zookeeper_uri.value_or(""), image, storage_outside(resource, index),
                    ensemble, is_beside ? ensemble : workloads[resource.document]});
     const BookkeeperResource* bookkeeper = run.links.pravega[i].bookkeeper;
     const EffectiveSettings& store = servers.settings(resource.document, Component::segment_store);

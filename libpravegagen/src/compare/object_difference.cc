@@ -268,6 +268,15 @@ const ComparedObject* ObjectIndex::find(const ComparedObject& object) const {
   return found == objects_.end() || compare_identities(**found, object) != 0 ? nullptr : *found;
 }
 
+std::vector<const ComparedObject*> ObjectIndex::named_after(const ComparedObject& object) const {
+  const ComparedObject lowest{"", "", object.namespace_, object.name, nullptr, {}};
+  const auto matches = [&](const ComparedObject* one) {
+    return one->namespace_ == object.namespace_ && one->name.starts_with(object.name);
+  };
+  const auto first = std::ranges::lower_bound(objects_, &lowest, has_lower_identity);
+  return {first, std::find_if_not(first, objects_.end(), matches)};
+}
+
 bool is_workload(const ComparedObject& object) { return object.kind == "StatefulSet" || object.kind == "Deployment"; }
 bool is_data(const ComparedObject& object) { return object.kind == "PersistentVolumeClaim" || object.kind == "PersistentVolume"; }
 

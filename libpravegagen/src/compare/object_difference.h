@@ -37,6 +37,8 @@ class ObjectIndex {
  public:
   explicit ObjectIndex(const std::vector<ComparedObject>& objects);
   [[nodiscard]] const ComparedObject* find(const ComparedObject& object) const;
+  // Returns the objects in the namespace of `object` whose names start with its name.
+  [[nodiscard]] std::vector<const ComparedObject*> named_after(const ComparedObject& object) const;
 
  private:
   std::vector<const ComparedObject*> objects_;  // Sorted by identity.

@@ -125,6 +125,7 @@ class TeardownPlanner {
   }
 
   void remove_metadata() {
+    const ObjectIndex rendered(input_.objects);
     for (const ClusterMetadata& metadata : used_metadata(input_, out_)) {
       const ComparedObject job = metadata_job(metadata, input_.platform);
       Stage stage;
@@ -138,10 +139,9 @@ class TeardownPlanner {
         stage.actions.push_back(steps::skip_if_gone(*metadata.ensemble, "the metadata is then deleted with the ZooKeeper PVCs"));
       }
       // A previous teardown that kept the data has deleted the ServiceAccount of the Job.
-      for (const ComparedObject& object : input_.objects) {
-        if (object.kind != "ServiceAccount" || object.namespace_ != job.namespace_) continue;
-        if (object.name != member_at(job.tree, "spec.template.spec")->text_at("serviceAccountName")) continue;
-        stage.actions.push_back(steps::apply({&object}));
+      const std::string name(at(job.tree, {"spec", "template", "spec"}).text_at("serviceAccountName"));
+      if (const ComparedObject* account = rendered.find({"v1", "ServiceAccount", job.namespace_, name, nullptr, {}})) {
+        stage.actions.push_back(steps::apply({account}));
         stage.actions.back().what += " for the Job";
       }
       steps::run_job(job, "deletes the metadata", std::chrono::minutes(30), stage.actions);
