@@ -193,7 +193,8 @@ metadata:
 status:
   addresses:
   - {type: InternalIP, address: 192.0.2.$((i + 9))}
-  - {type: Hostname, address: $name}
+  - {type: Hostname, address: 127.0.0.1}
+  daemonEndpoints: {kubeletEndpoint: {Port: $port_kubelet}}
   allocatable: &size {cpu: "$cpu", memory: $memory, pods: "$pods", ephemeral-storage: 100Gi}
   capacity: *size
 EOF

@@ -14,7 +14,7 @@ import tempfile
 from .api import Api
 
 HERE = pathlib.Path(__file__).resolve().parent.parent
-PORTS = (0, 1, 3, 7, 9, 10)
+PORTS = (0, 1, 3, 7, 9, 10, 11)
 FIRST_PORT = 26440
 
 
