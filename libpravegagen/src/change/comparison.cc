@@ -141,10 +141,7 @@ bool Comparison::never_ran(const ComparedObject& workload) const {
     const ComparedObject* live = old_context.find(*one);
     if (live == nullptr) return false;
     const Value& ready = at(live->tree, {"status", "readyReplicas"});
-    // has_never_started() scans all live objects, so the index first rules out the workloads that have no pending pod.
-    const auto is_pending = [](const ComparedObject* pod) { return at(pod->tree, "status").text_at("phase") == "Pending"; };
-    return (ready.is_null() || ready == Value(0)) && std::ranges::any_of(old_context.named_after(*live), is_pending) &&
-           has_never_started(*live, input.before.context);
+    return (ready.is_null() || ready == Value(0)) && has_never_started(*live, old_context);
   });
 }
 

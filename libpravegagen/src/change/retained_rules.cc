@@ -48,8 +48,7 @@ class RetainedRules {
  public:
   explicit RetainedRules(Comparison& comparison)
       : comparison_(comparison),
-        live_(comparison.input.before.context),
-        volumes_(comparison.input.after.objects, live_, {&comparison.after, &comparison.new_context, &comparison.old_context}) {}
+        volumes_(comparison.input.after.objects, comparison.input.before.context, {&comparison.after, &comparison.new_context, &comparison.old_context}) {}
 
   void check() {
     for (const StoredData& data : volumes_.all()) {
@@ -75,7 +74,7 @@ class RetainedRules {
       if (comparison_.exists(workload) || std::ranges::count(items(at(live->tree, {"metadata", "finalizers"})), Value("orphan")) > 0)
         return true;
     }
-    return std::ranges::any_of(workload_pods(workload, live_), [](const ComparedObject* pod) {
+    return std::ranges::any_of(workload_pods(workload, comparison_.old_context), [](const ComparedObject* pod) {
       return metadata_text(pod->tree, "deletionTimestamp").empty() && at(pod->tree, {"metadata", "ownerReferences"}).empty();
     });
   }
@@ -284,7 +283,6 @@ class RetainedRules {
   }
 
   Comparison& comparison_;
-  const std::vector<ComparedObject>& live_;
   const Volumes volumes_;
 };
 

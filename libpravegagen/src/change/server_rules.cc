@@ -117,7 +117,7 @@ class ServerRules {
         versions.emplace_back(record.text_at("version"));
         is_known = true;
       }
-      for (const ComparedObject* pod : workload_pods(*workload, live)) {
+      for (const ComparedObject* pod : workload_pods(*workload, comparison_.old_context)) {
         for (const Value& container : items(at(pod->tree, {"spec", "containers"}))) {
           if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) continue;
           versions.push_back(parse_image(std::string(container.text_at("image"))).tag);

@@ -222,16 +222,16 @@ bool is_blank_claim(const ComparedObject& claim) {
                               [](const Member& one) { return one.key.starts_with(kOwnRecord); });
 }
 
-ObjectList workload_pods(const ComparedObject& workload, const std::vector<ComparedObject>& live) {
+ObjectList workload_pods(const ComparedObject& workload, const ObjectIndex& live) {
   ObjectList out;
-  for (const ComparedObject& pod : live) {
-    if (pod.kind != "Pod" || pod.namespace_ != workload.namespace_ || !pod.name.starts_with(workload.name)) continue;
-    if (workload.kind == "StatefulSet" ? has_numbered_name(pod, workload.name) : has_selector_labels(pod, workload)) out.push_back(&pod);
+  for (const ComparedObject* pod : live.named_after(workload)) {
+    if (pod->kind != "Pod") continue;
+    if (workload.kind == "StatefulSet" ? has_numbered_name(*pod, workload.name) : has_selector_labels(*pod, workload)) out.push_back(pod);
   }
   return out;
 }
 
-bool has_never_started(const ComparedObject& workload, const std::vector<ComparedObject>& live) {
+bool has_never_started(const ComparedObject& workload, const ObjectIndex& live) {
   const Value* server = effective::server_container(workload.tree);
   if (server == nullptr) return false;
   // An admission webhook can rewrite the registry of a pod's image, so only the last part is compared.
@@ -249,10 +249,8 @@ bool has_never_started(const ComparedObject& workload, const std::vector<Compare
       }
     }
     for (const std::string& one : claim_templates(workload)) {
-      const std::string name = concat({one, "-", pod->name});
-      is_prevented = is_prevented || std::ranges::any_of(live, [&](const ComparedObject& claim) {
-                       return claim.name == name && claim.namespace_ == pod->namespace_ && is_blank_claim(claim);
-                     });
+      const ComparedObject* claim = live.find({"v1", "PersistentVolumeClaim", pod->namespace_, concat({one, "-", pod->name}), nullptr, {}});
+      is_prevented = is_prevented || (claim != nullptr && is_blank_claim(*claim));
     }
   }
   return is_prevented;

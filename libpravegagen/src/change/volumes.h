@@ -58,8 +58,8 @@ class Volumes {
 [[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
 // Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
 [[nodiscard]] bool is_blank_claim(const ComparedObject& claim);
-[[nodiscard]] ObjectList workload_pods(const ComparedObject& workload, const std::vector<ComparedObject>& live);
+[[nodiscard]] ObjectList workload_pods(const ComparedObject& workload, const ObjectIndex& live);
 // Whether no pod has started the image of this live workload, because the image cannot be pulled or a PVC is not bound.
-[[nodiscard]] bool has_never_started(const ComparedObject& workload, const std::vector<ComparedObject>& live);
+[[nodiscard]] bool has_never_started(const ComparedObject& workload, const ObjectIndex& live);
 
 }  // namespace pvg::change

@@ -46,9 +46,9 @@ bool runs_the_same(const Value& one, const Value& other) {
 }
 
 // Whether the last pods of an upgrade can still be starting.
-bool has_unproven_version(const ComparedObject& set, const std::vector<ComparedObject>& live, const Pods& pods) {
-  const Value record = change::find_record(set, live);
-  return record.is_null() ? pods.ready == 0 : record.find("upgradingTo") != nullptr || change::has_never_started(set, live);
+bool has_unproven_version(const ComparedObject& set, const LiveState& live, const Pods& pods) {
+  const Value record = change::find_record(set, live.objects());
+  return record.is_null() ? pods.ready == 0 : record.find("upgradingTo") != nullptr || change::has_never_started(set, live.index());
 }
 
 std::string counted(std::int64_t some, std::int64_t all, std::string_view what) {
@@ -103,7 +103,7 @@ bool LiveState::is_between_revisions(const ComparedObject& workload) const {
   const Pods pods = pods_of(*live);
   if (current == nullptr || update == nullptr) return live->tree.find("status") != nullptr && pods.fresh < pods.wanted;
   // With OnDelete, Kubernetes never advances currentRevision (kubernetes/kubernetes#73492), so the pods and the record decide.
-  if (*current != *update && (!updates_on_delete(live->tree) || (pods.ready < pods.wanted && has_unproven_version(*live, *all_, pods))))
+  if (*current != *update && (!updates_on_delete(live->tree) || (pods.ready < pods.wanted && has_unproven_version(*live, *this, pods))))
     return true;
   // The two revisions are also equal in a recreated StatefulSet and after a reverted change, although pods can still have a third one.
   for (std::int64_t i = 0; pods.fresh < pods.wanted && i < std::min(pods.wanted, static_cast<std::int64_t>(all_->size())); ++i) {
@@ -124,7 +124,7 @@ bool LiveState::is_stalled(const ComparedObject& workload) const {
 
 bool LiveState::never_ran(const ComparedObject& workload) const {
   const ComparedObject* live = find(workload);
-  return live != nullptr && pods_of(*live).ready == 0 && change::has_never_started(*live, *all_);
+  return live != nullptr && pods_of(*live).ready == 0 && change::has_never_started(*live, index_);
 }
 
 bool LiveState::is_rolling_out(const ComparedObject& workload) const {

@@ -75,7 +75,7 @@ void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, S
 
 void protect_deleted_claims(const ComparedObject& set, RolloutState& state) {
   std::set<std::string> deleted;
-  for (const ComparedObject* pod : change::workload_pods(set, state.live.objects())) {
+  for (const ComparedObject* pod : change::workload_pods(set, state.live.index())) {
     if (std::ranges::count(state.replaced_pods, pod->name) > 0 || is_being_deleted(pod->tree) ||
         at(pod->tree, {"spec", "nodeName"}).is_null())
       continue;

@@ -62,7 +62,7 @@ class Recorder {
       if (data.count > 0) record.set("replicas", std::min(data.count, desired_replicas(workload->tree)));
     } else if (record.is_null()) {
       return;
-    } else if (change::has_never_started(*workload, live_.objects())) {
+    } else if (change::has_never_started(*workload, live_.index())) {
       if (record.text_at("upgradingTo") == config.version) record.erase("upgradingTo");
     } else if (is_ready && !live_.is_rolling_out(*workload) && record.text_at("version") == config.version) {
       record.erase("upgradingTo");  // The upgrade was rolled back.
@@ -230,7 +230,7 @@ void add_records(const std::vector<ComparedObject>& rendered, const std::vector<
   for (const StoredData& data : recorder.volumes().all()) {
     if (data.workload.node == nullptr) continue;
     recorder.record_planned(data, stages);
-    if (data.record.is_null() || index.find(data.workload) != nullptr || !change::workload_pods(data.workload, live).empty()) continue;
+    if (data.record.is_null() || index.find(data.workload) != nullptr || !change::workload_pods(data.workload, index).empty()) continue;
     versions.push_back(concat({title_of(data.workload), " had version ", data.record.text_at("version"), written_at(*data.source)}));
   }
   if (versions.empty()) return;
