@@ -7,8 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
-	"sync"
 	"time"
 )
 
@@ -227,7 +225,7 @@ func (l *Loop) next(ctx context.Context) (result *Result, progress string, err e
 		Result
 		Progress string
 	}
-	if step.Warnings, err = callWithReads(ctx, l.Client, request, &step); err != nil {
+	if step.Warnings, err = (&conversation{client: l.Client, request: request}).call(ctx, &step); err != nil {
 		return nil, "", err
 	}
 	if step.Origin != "" {
@@ -240,56 +238,6 @@ const (
 	codeNotFound = 404
 	codeConflict = 409
 )
-
-// callWithReads repeats a request, with the answers to the reads that it returns, until it needs no more. It decodes the final output.
-func callWithReads(ctx context.Context, client Client, request Request, into any) ([]Diagnostic, error) {
-	if client == nil {
-		return nil, fmt.Errorf("%w: Client is not set", ErrBadArgument)
-	}
-	for {
-		answer, err := CallContext(ctx, request)
-		if err != nil {
-			return nil, err
-		}
-		var output struct{ Reads []Read }
-		if err = answer.Decode(&output); err == nil && len(output.Reads) == 0 {
-			if err = answer.Decode(into); err == nil {
-				return answer.Warnings, nil
-			}
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%w: %w", ErrInternal, err)
-		}
-		for _, read := range output.Reads {
-			if slices.ContainsFunc(request.Live, func(input Input) bool { return input.Name == read.ID }) {
-				return nil, fmt.Errorf("%w: the read %s was requested twice", ErrInternal, read.ID)
-			}
-		}
-		request.Live = append(request.Live, performReads(ctx, client, output.Reads)...)
-	}
-}
-
-// performReads reads concurrently, because the API server can wait 100 ms for its cache before it answers a list.
-func performReads(ctx context.Context, client Client, reads []Read) []Input {
-	const concurrentReads = 16
-	answers := make([]Input, len(reads))
-	slots := make(chan struct{}, concurrentReads)
-	var group sync.WaitGroup
-	for i := range reads {
-		slots <- struct{}{}
-		group.Add(1)
-		go func(read Read, answer *Input) {
-			defer func() { <-slots; group.Done() }()
-			data, err := client.Read(ctx, read)
-			if err != nil {
-				data, _ = json.Marshal(map[string]any{"apiVersion": "v1", "kind": "Status", "code": statusCode(err), "message": err.Error()})
-			}
-			*answer = Input{Name: read.ID, Data: data}
-		}(reads[i], &answers[i])
-	}
-	group.Wait()
-	return answers
-}
 
 // performWrites stops at the first write that fails.
 func performWrites(ctx context.Context, client Client, writes []Write) error {

@@ -4,6 +4,7 @@ package pravegagen
 
 import (
 	"context"
+	"slices"
 	"time"
 )
 
@@ -17,7 +18,15 @@ type Reconciler struct {
 	Namespace   string
 	MemoryLimit int64 // see Request.MemoryLimit
 
-	remembered []Input // the progress and the last failure of each group
+	remembered []Input   // the progress and the last failure of each group
+	idle       *idlePass // the previous pass, if the library reported it as idle
+}
+
+// idlePass is a pass whose outcomes remain valid for as long as its reads have the same answers.
+type idlePass struct {
+	namespace string
+	rounds    []recordedRound
+	outcomes  []Outcome
 }
 
 // Outcome is one step for a group of linked custom resources.
@@ -41,7 +50,8 @@ type Event struct {
 // invalid resource or a failed write affects only the outcome of its own group.
 //
 // Call it again when an object changes, and also immediately after PhaseWrite, a few seconds after PhaseWait or a failed write, and
-// about a minute after PhaseBlocked or PhaseDone. The library queries the servers at that interval.
+// about a minute after PhaseBlocked or PhaseDone. The library queries the servers at that interval. In an idle namespace, such a
+// call only repeats the reads and the queries, and runs the library if an answer has changed.
 func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, error) {
 	options := map[string]any{"namespace": r.Namespace, "now": now.UTC().Format(time.RFC3339)}
 	var output struct {
@@ -49,10 +59,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, e
 			Outcome
 			Progress string
 		}
+		Idle bool
 	}
 	previous := r.remembered
 	request := Request{Action: "reconcile", Options: options, Live: append([]Input{}, previous...), MemoryLimit: r.MemoryLimit}
-	if _, err := callWithReads(ctx, r.Client, request, &output); err != nil {
+	pass := conversation{client: r.Client, request: request}
+	if r.idle != nil && r.idle.namespace == r.Namespace && pass.replay(ctx, r.idle.rounds) {
+		return slices.Clone(r.idle.outcomes), ctx.Err()
+	}
+	r.idle = nil
+	if _, err := pass.call(ctx, &output); err != nil {
 		return nil, err
 	}
 	r.remembered = nil
@@ -63,14 +79,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, now time.Time) ([]Outcome, e
 			r.remember(progress, step.Progress)
 		} else {
 			step.Events = nil
-			r.remember(progress, textNamed(previous, progress))
+			r.remember(progress, string(dataNamed(previous, progress)))
 			if statusCode(step.Err) == codeConflict || ctx.Err() != nil {
-				r.remember(failure, textNamed(previous, failure))
+				r.remember(failure, string(dataNamed(previous, failure)))
 			} else {
 				r.remember(failure, step.Err.Error())
 			}
 		}
 		outcomes = append(outcomes, step.Outcome)
+	}
+	if output.Idle {
+		r.idle = &idlePass{r.Namespace, pass.record(), slices.Clone(outcomes)}
 	}
 	return outcomes, ctx.Err()
 }
@@ -79,13 +98,4 @@ func (r *Reconciler) remember(name, text string) {
 	if text != "" {
 		r.remembered = append(r.remembered, Input{Name: name, Data: []byte(text)})
 	}
-}
-
-func textNamed(inputs []Input, name string) string {
-	for _, input := range inputs {
-		if input.Name == name {
-			return string(input.Data)
-		}
-	}
-	return ""
 }

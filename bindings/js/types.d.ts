@@ -610,6 +610,8 @@ export interface Figure {
 export interface Reconciliation {
   reads?: Read[];
   steps?: Step[];
+  /** No step has writes or events, and the steps remain valid for as long as all reads have the same answers. */
+  idle?: boolean;
 }
 
 /** The capacity that the rendered objects require from a Kubernetes cluster. */

@@ -507,6 +507,7 @@ class Reconciliation(Record):
 
     reads: Optional[list[Read]]
     steps: Optional[list[Step]]
+    idle: Optional[bool]  #: No step has writes or events, and the steps remain valid for as long as all reads have the same answers.
 
 
 class Summary(Record):

@@ -27,6 +27,7 @@ struct GroupPass {
 
   std::optional<std::vector<ComparedObject>> own = {};  // If it is set, only these live objects count for the status.
   Value health = {};                                    // The latest answers of the servers (server_health.h).
+  bool has_queried_servers = false;                     // The answers are from this pass.
   Diagnostics diagnostics = {};
   Value::List records = {};  // The new status.pravegagen of each member. The list is empty if they do not change.
 };

@@ -152,6 +152,9 @@ NextStep group_step(const ResourceGroup& group, const NamespaceState& space) {
   pass.health = at(pass.progress, "health");
   pass.progress.erase("health");
   NextStep out = decide(pass);
+  // The next pass has no progress and no failure, so a pass that used them does not predict it.
+  out.is_idle = out.state == State::done && out.writes.empty() && out.events.empty() && pass.has_queried_servers && pass.progress.empty() &&
+                write_failure(pass).empty();
   if (!pass.health.is_null() && out.state != State::read) out.progress.set("health", std::move(pass.health));
   return out;
 }

@@ -36,6 +36,7 @@ struct NextStep {
   Value approval = {};              // The record of the last approval (approval.h).
   bool has_repairs = false;         // Some of the writes are not part of the plan (repair.h).
   bool is_count_contested = false;  // Another program changes a replica count in every update.
+  bool is_idle = false;             // Only in the operator: the same answers lead to the same step at any later time.
 };
 
 // Returns the step for a snapshot that is not complete.

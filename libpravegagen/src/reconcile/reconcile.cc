@@ -63,7 +63,9 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
   }
   Value::List reads = snapshot.missing;
   Value::List steps;
+  bool is_idle = true;
   const auto add = [&](const std::string& id, NextStep step) {
+    is_idle = is_idle && step.is_idle;
     for (const Value& request : step.reads) {
       if (std::ranges::count(std::as_const(reads), request) == 0) reads.push_back(request);
     }
@@ -85,7 +87,10 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
   for (const ResourceGroup& group : resource_groups(resources, space.config.text_at("clusterDomain")))
     add(group_id(group), group_step(group, space));
   if (!reads.empty()) return Value::map({{"reads", std::move(reads)}});
-  return steps.empty() ? Value(Value::Map()) : Value::map({{"steps", std::move(steps)}});
+  if (steps.empty()) return Value::Map();
+  Value out = Value::map({{"steps", std::move(steps)}});
+  if (is_idle) out.set("idle", true);
+  return out;
 }
 
 }  // namespace

@@ -89,6 +89,7 @@ Value::List update_health(GroupPass& pass, const Run& run) {
     resources.set(title, serving_condition(status.writes, has_answers, problems[title]));
   }
   pass.health = Value::map({{"time", now}, {"pods", pods}, {"resources", std::move(resources)}});
+  pass.has_queried_servers = true;
   return {};
 }
 

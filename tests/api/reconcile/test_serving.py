@@ -1,5 +1,6 @@
 """The operator reports what the servers say, and acts on it."""
 
+from client import check_schema
 from cluster.objects import PVC, at, has_condition
 from cluster.resources import BK, PV, ZK, resource
 from operator_case import OperatorCase
@@ -31,6 +32,23 @@ class ServingTest(OperatorCase):
             self.cluster.impaired_pods = {}
             self.run_for(30)
             self.assertEqual([self.statuses(key) for key in (ZK, BK, PV)], [["True", "True", "False"]] * 3)
+
+    def is_idle_after(self, seconds):
+        self.cluster.seconds += seconds
+        check_schema("reconcile", output := self.step())
+        return output.get("idle", False)
+
+    def test_only_a_pass_that_queries_the_servers_is_idle(self):
+        self.install()
+        self.assertEqual([self.is_idle_after(seconds) for seconds in (60, 0, 60)], [True, False, True])
+
+    def test_namespace_is_not_idle_while_a_timeout_runs_in_one_group(self):
+        self.install(resource(ZK), resource((ZK[0], "other")))
+        for pods in (("zk-0", "zk-1"), ("other-0", "other-1")):
+            self.cluster.impaired_pods = dict.fromkeys(pods, FOREVER)
+            self.assertEqual([self.is_idle_after(60) for _ in range(3)], [False] * 3)
+        self.cluster.impaired_pods = {}
+        self.assertEqual([self.is_idle_after(60) for _ in range(2)], [False, True])
 
     def test_pods_decide_without_the_permission_to_query(self):
         self.cluster.forbids_queries = True
