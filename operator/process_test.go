@@ -121,7 +121,7 @@ func TestSettledClusters(t *testing.T) {
 	}
 	const namespaces, perNamespace, idle = 20, 5, time.Minute
 	first := newSpace(t)
-	operator := first.startProcess(name)
+	kubelet, operator := first.startKubelet(), first.startProcess(name)
 	var spaces []*space
 	for i := range namespaces {
 		s := &space{T: t, plane: first.plane, namespace: fmt.Sprint(first.namespace, "-", i)}
@@ -134,6 +134,7 @@ func TestSettledClusters(t *testing.T) {
 	for _, s := range spaces {
 		for j := range perNamespace {
 			s.await(zkKind, fmt.Sprint("zk", j), "Ready")
+			s.await(zkKind, fmt.Sprint("zk", j), "Serving")
 		}
 	}
 	first.until("the operator to be idle", func() error {
@@ -144,9 +145,15 @@ func TestSettledClusters(t *testing.T) {
 
 	// The client's own metric counts every request. Only the Lease is written with PUT.
 	const writeRequests = `rest_client_requests_total\{[^}]*method="(?:PATCH|POST|DELETE)"`
-	writes, seconds := operator.sum(writeRequests), operator.sum("process_cpu_seconds_total")
-	time.Sleep(idle)
-	cpu := (operator.sum("process_cpu_seconds_total") - seconds) / idle.Seconds() * 100
+	writes := operator.sum(writeRequests)
+	percentOfCore := func() float64 {
+		seconds := operator.sum("process_cpu_seconds_total")
+		time.Sleep(idle)
+		return (operator.sum("process_cpu_seconds_total") - seconds) / idle.Seconds() * 100
+	}
+	// A namespace becomes idle with the first periodic pass after its last change.
+	t.Logf("the first minute after a change to every cluster: %.2f %% of a core", percentOfCore())
+	cpu := percentOfCore()
 	memory := operator.sum("process_resident_memory_bytes") / (1 << 20)
 	if after := operator.sum(writeRequests); writes == 0 || after != writes {
 		t.Errorf("the number of writes went from %v to %v", writes, after)
@@ -167,4 +174,12 @@ func TestSettledClusters(t *testing.T) {
 	if cpu >= 2 || memory >= 150 || slices.Max(delays) >= 2*time.Second {
 		t.Error("the limits are 2 % of a core, 150 MiB and 2 s")
 	}
+
+	// No object changes, so only the periodic queries can detect this. The operator then tries three pods of each cluster.
+	kubelet.Close()
+	for _, s := range spaces {
+		s.until("Serving to become unknown", func() error { return expect(trueCondition(s.get(zkKind, "zk0"), "Serving") == nil, "it is true") })
+	}
+	time.Sleep(idle + 10*time.Second)
+	t.Logf("idle, while every query fails: %.2f %% of a core", percentOfCore())
 }
