@@ -48,7 +48,8 @@ class RetainedRules {
  public:
   explicit RetainedRules(Comparison& comparison)
       : comparison_(comparison),
-        volumes_(comparison.input.after.objects, comparison.input.before.context, {&comparison.after, &comparison.new_context, &comparison.old_context}) {}
+        volumes_(comparison.input.after.objects, comparison.input.before.context,
+                 {&comparison.after, &comparison.new_context, &comparison.old_context}) {}
 
   void check() {
     for (const StoredData& data : volumes_.all()) {
