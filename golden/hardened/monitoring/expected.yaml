@@ -2132,7 +2132,7 @@ spec:
       annotations:
         description: "{{ $labels.pod }} has been delaying writes for 15 minutes. Long-term storage or the bookies are too slow for the current write rate."
         summary: "{{ $labels.pod }} is throttling writes"
-      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} >= 25000 or pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} and changes(pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}[5m]) > 0 or changes(pravega_logged_warnings_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="Throttler"}[5m])) > 0
+      expr: max by (pod, exported_container, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"} and changes(pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",throttler!="Batching"}[5m]) > 0 or changes(pravega_logged_warnings_count{namespace="streams",pod=~"pv-pravega-segment-store-[0-9]+",class="Throttler"}[5m])) > 0
       for: 15m
       labels:
         namespace: streams
@@ -2716,7 +2716,7 @@ data:
         {
           "id": 10,
           "type": "timeseries",
-          "title": "Maximum write throttling delay",
+          "title": "Most recent write throttling delay",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"

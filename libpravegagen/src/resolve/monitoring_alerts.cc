@@ -197,11 +197,10 @@ constexpr AlertRow kSegmentStore[] = {
      "the bookies, so writes will be throttled and will eventually stop."},
     // Batching is no throttling: it tells how long the last write took, also when nothing is written.
     {"SegmentStoreThrottled",
-     // The gauge keeps its last value when the throttling ends. At the maximum delay of 25 s, Pravega updates it only if the delay is not
-     // interrupted, but logs a warning for each delay.
+     // The gauge keeps its last value when the throttling ends, even the maximum, so only a change counts. The gauge does not change
+     // between maximum delays either, but Pravega logs a warning for each of those.
      "max by (pod, exported_container, throttler) "
-     "(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} >= 25000 or "
-     "pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} and "
+     "(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"} and "
      "changes(pravega_segmentstore_container_operation_processor_delay_ms{[[series]],throttler!=\"Batching\"}[5m]) > 0 or "
      "changes(pravega_logged_warnings_count{[[series]],class=\"Throttler\"}[5m])) > 0",
      "15m", kWarning, "{{ $labels.pod }} is throttling writes",

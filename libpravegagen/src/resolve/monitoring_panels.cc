@@ -85,7 +85,7 @@ constexpr PanelRow kSegmentStorePanels[] = {
      "max by (pod) (pravega_segmentstore_segment_read_latency_ms_seconds{[[series]],quantile=\"0.99\"})", kPod},
     {"BookKeeper write latency, 99th percentile", "s",
      "max by (pod) (pravega_segmentstore_bookkeeper_write_latency_ms_seconds{[[series]],quantile=\"0.99\"})", kPod},
-    {"Maximum write throttling delay", "ms",
+    {"Most recent write throttling delay", "ms",
      "max by (pod, throttler) (pravega_segmentstore_container_operation_processor_delay_ms{[[series]]})", "{{pod}} {{throttler}}"},
     {"Cache usage", "bytes", "max by (pod) (pravega_segmentstore_cache_stored_size_bytes{[[series]]})", kPod},
     {"", "", "vector([[cache_warning_bytes]])", "throttling threshold"},

@@ -26,7 +26,9 @@ PATIENCE = 240  # seconds; the longest `for` duration is 180 seconds here
 # Auto-recovery waits up to five minutes before it retries a ledger. That time must shrink with the rules.
 # The image ignores this setting in `options`, so it is passed as a system property.
 SETTINGS = {**health.SETTINGS, f"{BK}.jvmOptions.extraOpts": [
-    "-Dorg.apache.bookkeeper.conf.readsystemproperties=true", f"-DlockReleaseOfFailedLedgerGracePeriod={300_000 // SPEEDUP}"]}
+    "-Dorg.apache.bookkeeper.conf.readsystemproperties=true", f"-DlockReleaseOfFailedLedgerGracePeriod={300_000 // SPEEDUP}"],
+    # A stalled segment store logs one warning for each maximum delay, so that delay must shrink too.
+    **health.options({"durablelog.throttler.max.delay.millis": 25_000 // SPEEDUP})}
 # These alerts look back so far that they outlast their scenarios.
 SLOW_TO_RESOLVE = {"LongTermStorageFullSoon", "ZookeeperElections"}
 
@@ -70,7 +72,8 @@ SCENARIOS = {
               "SegmentContainersMissing SegmentStoreMissing SegmentStoreDrainBlocked SegmentStoreNone SegmentStoreRestarting")),
     "outage": (
         Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
-        Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections"),
+        # Consecutive elections can outlast a controller's session. The controller is then not ready until it has restarted its services.
+        Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections", "ControllerMissing ControllerDrainBlocked"),
         # A new auditor does not wait for lostBookieRecoveryDelay.
         Fault("one pod of each component is lost", partial(faults.lost_pods, Zookeeper=2, Bookie=3, SegmentStore=1, Controller=1),
               f"{each('Missing', 'DrainBlocked')} ZookeeperFollowersBehind", "BookieUnderReplicated"),

@@ -305,10 +305,14 @@ cases:
   - name: appends stand still
     change:
       pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 25000x100
+      pravega_logged_warnings_count{namespace="streams",pod="pv-pravega-segment-store-0",class="Throttler",exception="none"}: _x60 1+2x100
     at: 80m
-    fires:
-      SegmentStoreThrottled:
-      - {labels: {pod: pv-pravega-segment-store-0, exported_container: "2", throttler: Cache}}
+    fires: {SegmentStoreThrottled: [{labels: {pod: pv-pravega-segment-store-0}}]}
+  - name: the throttling ended after a maximum delay, which the gauge still reports
+    change:
+      pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 25000x100
+      pravega_logged_warnings_count{namespace="streams",pod="pv-pravega-segment-store-0",class="Throttler",exception="none"}: _x60 1x100
+    at: 80m
   - name: each maximum delay is interrupted, so the gauge keeps an old value
     change:
       pravega_segmentstore_container_operation_processor_delay_ms{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="2",throttler="Cache"}: _x60 47x100
