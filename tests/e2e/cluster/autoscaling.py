@@ -54,7 +54,7 @@ def expect(stack: Stack, what: str, holds: Callable[[], object]) -> None:
 
 
 def writer(stack: Stack, rate: int, event_bytes: int = 10240) -> Client:
-    return Client(stack, mebibytes=2048, rate=rate, event_bytes=event_bytes, stall=180)
+    return Client(stack, mebibytes=4096, rate=rate, event_bytes=event_bytes, stall=180)
 
 
 def stop(client: Client) -> None:
@@ -144,7 +144,7 @@ def bookies(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     expect(stack, "the drain begins", lambda: owner.samples()[-1].read_only)
     # Small ledgers are copied faster than the autoscaler reacts.
     stack.kubectl("patch", f"job/{newest}-drain", "-p", '{"spec": {"suspend": true}}')
-    burst = writer(stack, 6, 1 << 16)
+    burst = writer(stack, 12, 1 << 16)
     expect(stack, "the load returns, and all bookies are writable", lambda: has_writable(4))
     wait_ready(stack)
     require(owner.claims(newest) == claims, "the bookie has lost its volumes")
