@@ -16,8 +16,11 @@ SLOW_SECONDS = 180
 
 def slow_down(bench: Bench) -> None:
     before = bench.starts()
+    # Servers that have just started delay writes as much as a slow bookie does, so another client warms them up.
+    Client(bench.stack, pod={"nodeName": "node-1"}, mebibytes=320, rate=8, segments=16).finish()
     client = Client(bench.stack, pod={"nodeName": "node-1"}, mebibytes=1 << 20, rate=8, segments=16)
-    time.sleep(20)  # The JVMs warm up.
+    time.sleep(20)  # The client's JVM warms up.
+    print(f"      before the fault: {summary(client.progress())}", flush=True)
     script = 'while ((SECONDS < $1)) && kill -STOP "$0"; do sleep 0.9; kill -CONT "$0"; sleep 0.1; done'
     bench.cluster.inside("bash", "-c", script, bench.processes(f"{BOOKIE}-0")[0], SLOW_SECONDS)
     result = client.stop()
