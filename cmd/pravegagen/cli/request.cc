@@ -74,10 +74,13 @@ Request request_of(const Arguments& arguments, std::string_view action) {
 }
 
 pravegagen::Result call(std::string_view action, Request request, const std::vector<pravegagen::Input>& inputs,
-                        const std::vector<pravegagen::Input>& old, pvg::OldState state) {
+                        const std::vector<pravegagen::Input>& old, pvg::OldState state, pvg::Value::List* unmasked) {
   const pvg::capi::Action& known = pvg::capi::action_of(action);
   request.old_state = pvg::capi::has_word(known.fields, "old") ? state : pvg::OldState::live;
-  return perform(std::move(request), sources_of(inputs), sources_of(old), known.run);
+  return perform(std::move(request), sources_of(inputs), sources_of(old), [&](const Request& given, pvg_result& made) {
+    known.run(given, made);
+    if (unmasked != nullptr) *unmasked = std::move(made.compiled.unmasked);
+  });
 }
 
 pravegagen::Result open_watch(Request request, const std::vector<pravegagen::Input>& inputs, pvg::Watched& watched) {

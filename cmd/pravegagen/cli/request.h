@@ -18,9 +18,11 @@ using pvg::capi::Request;
 // UsageError. The arguments must outlive the request.
 [[nodiscard]] Request request_of(const Arguments& arguments, std::string_view action = {});
 
-// Performs an action of capi/actions.cc. `old` is the previous input or the live objects.
+// Performs an action of capi/actions.cc. `old` is the previous input or the live objects. `unmasked` receives
+// CompileResult::unmasked.
 [[nodiscard]] pravegagen::Result call(std::string_view action, Request request, const std::vector<pravegagen::Input>& inputs = {},
-                                      const std::vector<pravegagen::Input>& old = {}, pvg::OldState state = pvg::OldState::resources);
+                                      const std::vector<pravegagen::Input>& old = {}, pvg::OldState state = pvg::OldState::resources,
+                                      pvg::Value::List* unmasked = nullptr);
 
 // These are the two halves of the action live_status, between which the caller passes the live objects to pvg::read_live().
 [[nodiscard]] pravegagen::Result open_watch(Request request, const std::vector<pravegagen::Input>& inputs, pvg::Watched& watched);

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
-#include <vector>
+#include <string_view>
 
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "text/trim.h"
-#include "value/reader.h"
 
 namespace cli {
 
@@ -52,47 +50,13 @@ bool contains_secret(const pvg::Value& value, std::string_view key) {
   return std::ranges::any_of(items(value), [&](const pvg::Value& item) { return contains_secret(item, key); });
 }
 
-bool documents_contain_secret(std::string text) {
-  std::vector<pvg::Document> documents;
-  pvg::Diagnostics problems;
-  pvg::read_documents({{}, std::move(text)}, 0, documents, problems);
-  return problems.has_errors() || std::ranges::any_of(documents, [](const pvg::Document& one) { return contains_secret(one.root, {}); });
-}
-
-// A plan can be very large, so the manifests are parsed one action at a time. They are in a here-document or under the key "manifests".
-bool plan_contains_secret(std::string_view rest) {
-  const auto next_line = [&] {
-    const std::string_view line = rest.substr(0, rest.find('\n'));
-    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-    return line;
-  };
-  while (!rest.empty()) {
-    const std::string_view line = next_line();
-    const bool is_json = line.ends_with(" \"manifests\": [");
-    const std::size_t here = line.find("<<'END_OF_MANIFESTS");
-    if (!is_json && here == std::string_view::npos && !line.ends_with(" manifests:")) continue;
-    const std::size_t indent = line.find_first_not_of(' ');
-    std::string text;
-    while (!rest.empty()) {
-      const std::size_t first = std::min(rest.find_first_not_of(' '), rest.size() - 1);
-      const bool is_end = here == std::string_view::npos ? rest[first] != '\n' && (rest[first] != '-' || first < indent)
-                                                         : rest.substr(first).starts_with("END_OF_MANIFESTS");
-      if (first <= indent && is_end) break;
-      text.append(next_line()).append("\n");
-    }
-    if (documents_contain_secret(is_json ? "{\"items\": [" + text + "]}" : text)) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
-void note_secrets(std::string_view output, const Arguments& arguments) {
-  const std::string format(arguments.value("output", "text"));
-  if (format == "text" || format == "html") return;
-  if (!(format == "patch" ? documents_contain_secret(std::string(output)) : plan_contains_secret(output))) return;
+void note_secrets(const pvg::Value::List& printed, const Arguments& arguments) {
+  if (!contains_secret(printed, {})) return;
+  const bool is_workflow = arguments.value("output") == "workflow";
   print_note(pvg::concat({"this output contains secret values, so protect it like a Secret; for a review, use '-o text'",
-                          format == "workflow" ? ". Anyone who can read the Workflow in the cluster can read these values" : ""}));
+                          is_workflow ? ". Anyone who can read the Workflow in the cluster can read these values" : ""}));
 }
 
 }  // namespace cli

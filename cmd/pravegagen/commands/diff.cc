@@ -42,9 +42,10 @@ int run_diff(const Arguments& arguments) {
   pvg::OldState state = pvg::OldState::resources;
   if (const Failure failure = read_sides(arguments, request, old, now, state)) return io_failure(*failure);
   if (old.list.empty()) old.list.push_back({"<nothing>", ""});
-  const pravegagen::Result result = call("diff", request, now.list, old.list, state);
+  pvg::Value::List unmasked;
+  const pravegagen::Result result = call("diff", request, now.list, old.list, state, &unmasked);
   const int code = print_colored(result, arguments);
-  if (arguments.value("output") == "patch") note_secrets(result.output(), arguments);
+  note_secrets(unmasked, arguments);
   return code;
 }
 

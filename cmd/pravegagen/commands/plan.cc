@@ -31,9 +31,10 @@ int run_plan(const Arguments& arguments) {
   Inputs now;
   pvg::OldState state = pvg::OldState::resources;
   if (const Failure failure = read_both_inputs(arguments, request, old, now, state)) return io_failure(*failure);
-  const pravegagen::Result result = call("plan", request, now.list, old.list, state);
+  pvg::Value::List unmasked;
+  const pravegagen::Result result = call("plan", request, now.list, old.list, state, &unmasked);
   const int code = print_result(result, arguments);
-  note_secrets(result.output(), arguments);
+  note_secrets(unmasked, arguments);
   if (const std::string flags = pvg::join(Connection(arguments).flags(), " "); code == kSuccess && !flags.empty()) {
     print_note(arguments.value("output") == "script" ? "the script does not select this cluster; run it with KUBECTL_FLAGS='" + flags + "'"
                                                      : "if you run a command of this plan, add " + flags);

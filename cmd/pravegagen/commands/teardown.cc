@@ -22,8 +22,9 @@ int run_teardown(const Arguments& arguments) {
   Request request = request_of(arguments, "teardown");
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
-  const pravegagen::Result result = call("teardown", request, inputs.list);
-  note_secrets(result.output(), arguments);
+  pvg::Value::List unmasked;
+  const pravegagen::Result result = call("teardown", request, inputs.list, {}, pvg::OldState::resources, &unmasked);
+  note_secrets(unmasked, arguments);
   return print_result(result, arguments);
 }
 

@@ -62,6 +62,7 @@ struct CompileResult {
   std::vector<RenderedObject> objects;  // in dependency order
   std::vector<Claim> claims;
   std::string output;
+  Value::List unmasked;  // The manifests and patches that a plan or a diff has printed with their secret values.
 };
 
 // The numbers are those of the C API. list is one v1 List as JSON, map one JSON object by component and role (graph/object_map.h); text is

@@ -28,9 +28,9 @@ bool is_done_with(const ComparedObject& object) {
   return object.kind == "Job" && member_at(object.tree, "spec.ttlSecondsAfterFinished") != nullptr;
 }
 
-std::string written(const std::vector<ObjectDifference>& differences, OutputFormat format) {
+std::string written(const std::vector<ObjectDifference>& differences, OutputFormat format, Value::List& unmasked) {
   if (format == OutputFormat::text) return differences_text(differences);
-  if (format == OutputFormat::patch) return tree_text(differences_patches(differences), OutputFormat::json);
+  if (format == OutputFormat::patch) return tree_text(unmasked.emplace_back(differences_patches(differences)), OutputFormat::json);
   return tree_text(differences_value(differences), format);
 }
 
@@ -162,7 +162,7 @@ CompileResult difference(const std::vector<Source>& sources, std::size_t new_cou
   const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
   if (old != OldState::objects) warn_of_unsafe_changes(sources, options, state, now, differences, result.diagnostics);
   count = differences.size();
-  result.output = written(differences, format);
+  result.output = written(differences, format, result.unmasked);
   return result;
 }
 

@@ -198,6 +198,23 @@ std::string written(const Stages& stages, std::string_view purpose, OutputFormat
   return tree_text(stages_value(stages), format);
 }
 
+// Text and HTML mask their secrets, and a Workflow has no rollback.
+Value::List unmasked_manifests(const Stages& stages, OutputFormat format) {
+  Value::List out;
+  if (format == OutputFormat::text || format == OutputFormat::html) return out;
+  const auto add = [&](const std::vector<Action>& actions) {
+    for (const Action& action : actions) {
+      if (const op::Manifests* manifests = action.manifests()) out.push_back(manifests->objects);
+    }
+  };
+  for (const Stage& stage : stages.stages) {
+    add(stage.actions);
+    add(stage.gates);
+    if (format != OutputFormat::workflow) add(stage.rollback);
+  }
+  return out;
+}
+
 // The image of the ensemble in the input, else that of an ensemble of which nothing is said.
 std::string zookeeper_image(const ZookeeperResource* linked, const Platform& platform) {
   ZookeeperResource some;
@@ -347,6 +364,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
+  result.unmasked = unmasked_manifests(stages, format);
   if (format == OutputFormat::html) {
     // In a plan that is not blocked, every data loss was acknowledged. The loss that --replace risks is not among the findings.
     const auto accepts_lost_entries = [](const std::string& key) { return key.starts_with(code_text(Code::last_replica)); };
@@ -387,6 +405,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
+  result.unmasked = unmasked_manifests(stages, format);
   result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
   return result;
 }
