@@ -8,7 +8,7 @@ metadata: {name: pravegagen, namespace: streams}
 spec:
   lint:
     waivers:
-    - {check: PVG1515, reason: each segment store needs its own load balancer}
+    - {check: PVG1515, object: PravegaCluster/pravega, reason: each segment store needs its own load balancer}
     - {check: L18, reason: the load balancers are internal and accept only the VPC}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

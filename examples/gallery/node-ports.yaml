@@ -6,7 +6,7 @@ metadata: {name: pravegagen, namespace: streams}
 spec:
   lint:
     waivers:
-    - {check: PVG1515, reason: every node has an ExternalIP address}
+    - {check: PVG1515, object: PravegaCluster/pravega, reason: every node has an ExternalIP address}
     - {check: L18, reason: a firewall admits only trusted clients to the node ports}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

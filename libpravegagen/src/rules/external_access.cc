@@ -60,7 +60,7 @@ void check_published_ports(const PravegaResource& resource, const ExternalAccess
   if (index == 0 || index == std::string_view::npos) return;
   const std::int32_t first = value_or_empty(access.node_ports).segment_store.value_or(0);
   if (std::string(port.substr(0, index)) + "0" == std::to_string(first) && pravega_of(resource).segment_store_replicas <= 10) return;
-  context.warning(Code::external_access_note, pravega_path<&PravegaSpec::segment_store_container_env>(),
+  context.warning(Code::wrong_reference, pravega_path<&PravegaSpec::segment_store_container_env>(),
                   "PUBLISHED_PORT does not match the node port of every segment store, so clients cannot reach all of them",
                   "use a nodePorts.segmentStore that ends in 0, its other digits in PUBLISHED_PORT, and at most ten segment stores");
 }
