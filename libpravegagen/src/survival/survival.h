@@ -20,6 +20,7 @@ struct Pods {
   std::vector<std::int32_t> zones;  // how many are in each zone; empty: nothing keeps them from being in one
   bool one_per_zone = false;        // Additional replicas cannot be scheduled.
   std::int32_t allowed_zones = 0;   // The number of zones in which the pods may run, or 0 if that is unknown.
+  bool has_node_rule = true;        // A required rule keeps the pods apart or spreads them evenly over the nodes.
 };
 
 struct Stack {

@@ -171,6 +171,20 @@ std::string replacement_hint(const Promise& promise, const Stack& stack) {
          "\" in spec.pravega.options; or " + without;
 }
 
+// More pods and nodes do not help if no rule requires the scheduler to use them.
+std::string stores_hint(const Promise& promise, const Stack& stack) {
+  const Pods& stores = stack.segment_stores;
+  const bool is_zone = promise.lost == Lost::zone;
+  const std::int32_t domains = is_zone ? stores.allowed_zones : stack.nodes.value_or(stores.count);
+  const bool has_rule = is_zone ? !stores.zones.empty() : stores.has_node_rule;
+  if (!has_rule && std::min(stores.count, domains) > promise.count) {
+    return concat({"spread the segment stores over ", is_zone ? "zones" : "nodes with required pod anti-affinity, or",
+                   " with a topology spread constraint that has `maxSkew: 1` and `whenUnsatisfiable: DoNotSchedule`"});
+  }
+  return "run segment stores on more nodes or zones than can fail (spec.pravega.segmentStoreReplicas, and spec.nodes or spec.zones of "
+         "the RenderConfig)";
+}
+
 std::string hint_for(Rule rule, const Promise& promise, Stack& stack) {
   switch (rule) {
     case Rule::ensemble:
@@ -183,9 +197,7 @@ std::string hint_for(Rule rule, const Promise& promise, Stack& stack) {
     case Rule::replacement: return replacement_hint(promise, stack);
     case Rule::zookeeper:
     case Rule::metadata: return members_hint(promise, rule, stack);
-    case Rule::segment_stores:
-      return "run segment stores on more nodes or zones than can fail (spec.pravega.segmentStoreReplicas, and spec.nodes or spec.zones of "
-             "the RenderConfig)";
+    case Rule::segment_stores: return stores_hint(promise, stack);
     case Rule::controllers:
       return "run controllers on more nodes or zones than can fail (spec.pravega.controllerReplicas, and spec.nodes or spec.zones of the "
              "RenderConfig)";

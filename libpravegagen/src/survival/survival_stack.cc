@@ -101,6 +101,7 @@ Pods pods_of(const Sets& sets, std::int32_t nodes) {
   if (are_apart(sets)) out.per_node = std::min(out.count, 1);
   const bool even = sets.size() == 1 && sets.front().placement.even_over_hosts;
   if (even && nodes > 0) out.per_node = std::min(out.per_node, (out.count + nodes - 1) / nodes);
+  out.has_node_rule = even || are_apart(sets);
   return out;
 }
 
