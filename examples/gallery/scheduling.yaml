@@ -20,7 +20,6 @@ metadata: {name: bookkeeper, namespace: streams}
 spec:
   replicas: 6
   rackAwareness: {zones: [eu-1a, eu-1b, eu-1c]}
-  # Use nodeSelector here. Node affinity would conflict with the zone rule that rackAwareness generates.
   podTemplate: {spec: {nodeSelector: {pool: bookies}}}
   tolerations: [{key: pool, value: bookies, effect: NoSchedule}]
 ---

@@ -5,7 +5,7 @@ kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
 spec:
   replicas: 3
-  pod: {serviceAccountName: my-zookeeper}
+  pod: {serviceAccountName: my-zookeeper, createServiceAccount: false}
 ---
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster
