@@ -145,6 +145,7 @@ lane_test(docs-on-cluster SECONDS 110 NEEDS ${plane_needs} integrations library 
   COMMAND sh -c "scripts/tools kustomize helm3 helm4 && \"$@\"" sh ${python} tests/docs/commands.py --cluster ${tool})
 lane_test(operator SECONDS 200 NEEDS ${plane_needs} LOCKS servers-3 COMMAND ${operator}::test_scenarios)
 lane_test(environments SECONDS 100 NEEDS ${plane_needs} LOCKS servers-1 COMMAND ${python} ${pytest} -s tests/e2e/control-plane/test_environments.py)
+lane_test(tanka SECONDS 100 NEEDS ${plane_needs} LOCKS servers-2 COMMAND ${python} ${pytest} -s tests/e2e/control-plane/test_tanka.py)
 lane_test(embedding-examples SECONDS 100 NEEDS ${plane_needs} c-loop library LOCKS servers-1
   COMMAND ${python} ${pytest} -s tests/e2e/control-plane/test_embedding.py)
 
