@@ -168,10 +168,12 @@ func (s *space) checkClaimDeletion(target pravegagen.Reference) {
 	if target.Kind != "PersistentVolumeClaim" || !strings.Contains(target.Name, "-bk-bookie-") || s.allowsClaimDeletion.Load() {
 		return
 	}
-	if trueCondition(s.get("Job", "bk-bookie-copies"), "Complete") == nil {
+	volume, pod, _ := strings.Cut(target.Name, "-")
+	// The journal's PVC is deleted first, and the Job after it.
+	if volume == "journal" && trueCondition(s.get("Job", pod+"-retire"), "Complete") == nil {
 		s.Errorf("%s is deleted although the Job that verifies the ledgers is not complete", target.Name)
 	}
-	if _, pod, _ := strings.Cut(target.Name, "-"); s.get("Pod", pod).GetUID() != "" {
+	if s.get("Pod", pod).GetUID() != "" {
 		s.Errorf("%s is deleted although its pod exists", target.Name)
 	}
 }

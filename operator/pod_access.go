@@ -114,5 +114,5 @@ func (c *apiClient) exec(ctx context.Context, pod pravegagen.Reference, containe
 		return stdout.String(), nil
 	}
 	output := strings.TrimSpace(stdout.String() + stderr.String())
-	return "", fmt.Errorf("%w: %s", err, strings.ToValidUTF8(output[max(0, len(output)-500):], ""))
+	return "", fmt.Errorf("%w: %s", apiError(err), strings.ToValidUTF8(output[max(0, len(output)-500):], ""))
 }

@@ -95,11 +95,11 @@ def cluster_helpers(built):
 
 @pytest.fixture(scope="session")
 def executors(library, pravegagen, cluster_helpers):
-    """The four executors on the in-memory cluster, by name."""
+    """The executors on the in-memory cluster, by name."""
     import drivers
 
     return {driver.name: driver for driver in (drivers.Next(library), drivers.Reconcile(library), drivers.Apply(pravegagen, cluster_helpers),
-                                               drivers.Script(pravegagen, cluster_helpers))}
+                                               drivers.Script(pravegagen, cluster_helpers), drivers.JsonCommands(pravegagen, cluster_helpers))}
 
 
 @pytest.fixture(scope="class")

@@ -161,7 +161,8 @@ set(seeds ${python} ${pytest} tests/simulation/test_seeds.py)
 lane(simulation-seeds weekly "10,000 seeds of the simulation, and the operator killed after every write")
 lane_test(all-seeds-1 SECONDS 1300 COMMAND ${seeds}::test_library --seeds=1-5000)
 lane_test(all-seeds-2 SECONDS 1300 COMMAND ${seeds}::test_library --seeds=5001-10000)
-lane_test(all-command-seeds COMMAND ${seeds}::test_apply tests/simulation/test_seeds.py::test_script --seeds=1-100)
+lane_test(all-command-seeds COMMAND ${seeds}::test_apply tests/simulation/test_seeds.py::test_script
+          tests/simulation/test_seeds.py::test_json_commands --seeds=1-100)
 lane_test(all-kills COMMAND ${python} ${pytest} tests/api/reconcile --thorough)
 
 lane(simulation-proofs weekly "The simulation detects each removed check and the faults of a released commit, whose plans can be finished")
@@ -247,6 +248,7 @@ node_lane(credentials "users, certificates and tokens" secrets renewal token-plu
 node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies)
 node_lane(failures "lost nodes and full volumes" power waiting full-journal full-journals full-ledgers)
 node_lane(server-health "ready pods whose servers cannot be spared" server-checks operator-server-checks)
+node_lane(incidents "clusters that stay broken" incidents operator-incidents lost-quorum)
 node_lane(lost-data "lost volumes and metadata" replace unknown-data unknown-data-4.14 known-data-tls)
 node_lane(sustained-load "sustained writes" load-laptop load-replicated load-memory)
 node_lane(default-load "sustained writes with the defaults, and with a slow bookie" load-defaults slow-bookie)

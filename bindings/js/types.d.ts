@@ -34,7 +34,7 @@ export interface Options {
   claims?: boolean;
   /** Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests. */
   summary?: boolean;
-  /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan stop a pod while others are not ready. */
+  /** Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan continue while pods or servers are down. */
   accept?: string[];
   /** Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource. */
   restart?: string[];
@@ -527,12 +527,16 @@ export interface Preconditions {
   unbound?: boolean;
   /** Stop unless the StatefulSet of the action has the update strategy OnDelete. */
   held?: boolean;
-  /** Stop instead of deleting a pod that has a bound PVC with a deletionTimestamp. */
+  /** Stop instead of stopping a pod that has a bound PVC with a deletionTimestamp. For a workload, this applies to all its pods. */
   intactClaims?: boolean;
   /** Before a ready pod stops, wait until the other servers of its component serve and no ledger is under-replicated (day-two.md). */
   healthyServers?: boolean;
   /** Before a writable bookie stops, wait until this many other bookies, or all of them, are writable. */
   ensembleSize?: number;
+  /** Before a pod with ephemeral data stops, wait until this many other pods of its StatefulSet are ready. This also applies with missing-pods. */
+  readyCopies?: number;
+  /** Before a pod that can be serving stops, wait for the servers that it needs to start again. */
+  neededServers?: NeededServers[];
   /** Stop if the pod with this name is ready. */
   unreadyPod?: string;
   /** Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it. */
@@ -559,6 +563,13 @@ export interface RemovedPod {
 export interface DrainedPod {
   pod: string;
   job: string;
+}
+
+export interface NeededServers {
+  namespace?: string;
+  statefulSets: string[];
+  /** The minimum sum of status.readyReplicas of the StatefulSets. */
+  readyReplicas: number;
 }
 
 /** Stop the rollback if all pods of the workload run this image and are ready. */

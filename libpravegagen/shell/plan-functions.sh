@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The operations of a plan in bash. They mirror src/execution, and tests/simulation runs both. The printer copies only the functions that a
 # command uses, so a function must follow those that it calls, and an empty line must separate them. Comments are not copied.
-# No function relies on `set -e`. The caller sets ns to the namespace and defines preconditions.
+# No function relies on `set -e`. The caller sets ns to the namespace and defines preconditions and may_stop.
 
 kube() { kubectl ${ns:+-n "$ns"} "$@"; }
 
@@ -20,21 +20,36 @@ read_fields() {
 
 # Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
 poll() {
-  local waiting seen='|' since=$SECONDS rejections=0
-  started=$SECONDS target='' next_ordinal=0 has_answers=''
-  until waiting= && "$@"; do
+  local waiting seen='|' since=$SECONDS rejections=0 advice
+  started=$SECONDS target='' next_ordinal=0 stopped='' is_announced=''
+  until waiting='' advice='' && "$@"; do
     if [ -z "$waiting" ]; then
       ((++rejections < 6)) || exit 1
     elif [[ $seen != *"|$waiting|"* ]]; then
       seen+="$waiting|" since=$SECONDS rejections=0
       echo "    $waiting" >&2
     fi
-    ((SECONDS - since < 1800)) || abort "No progress for 30 minutes: $waiting"
+    ((SECONDS - since < 1800)) || abort "No progress for 30 minutes: $waiting.$advice"
     sleep $((SECONDS - started < 60 ? 1 : 5))
   done
 }
 
 not_yet() { waiting=$1; return 1; }
+
+accepts_missing() { [ "${MISSING_PODS-}" = accepted ]; }
+
+# A wait that MISSING_PODS=accepted would end.
+missing_pod() {
+  advice=' To continue without fixing this, set the environment variable MISSING_PODS=accepted.'
+  not_yet "$1"
+}
+
+# Usage: await_briefly KEY MESSAGE. With MISSING_PODS=accepted, a pod that can be starting gets two minutes, once.
+await_briefly() {
+  accepts_missing || missing_pod "$2" || return
+  [[ " ${ignored-} " != *" $1 "* ]] || return 0
+  if [[ $seen != *"|$2|"* ]] || ((SECONDS - since < 120)); then not_yet "$2"; else ignored+=" $1" since=$SECONDS; fi
+}
 
 read_workload() {
   read_fields '{.metadata.generation},{.status.observedGeneration},{.spec.replicas},{.status.replicas},{.status.updatedReplicas},{.status.readyReplicas},{.status.availableReplicas},{.status.currentRevision},{.status.updateRevision},{.spec.updateStrategy.rollingUpdate.partition},{.spec.minReadySeconds},{.spec.podManagementPolicy}/{.spec.updateStrategy.type},{.metadata.annotations.pravegagen\.io/restart}' "$1"
@@ -47,23 +62,35 @@ read_observed() {
   ((observed >= generation)) || not_yet 'Kubernetes has not started to roll out the change'
 }
 
-# Usage: read_pods SET COUNT. One more pod is requested, because kubectl prints a list only for several names.
+# Usage: read_pods SET COUNT. One more pod is requested, because kubectl prints a list only for several names. $stuck has "lost" for a pod
+# on a lost node, and "yes" for another one that cannot start (is_stuck in src/operations/live_fields.h).
 read_pods() {
-  local i name uid revision state deleted names=()
-  uids=() revisions=() states=()
-  for ((i = 0; i <= $2 || i < 2; i++)); do names+=("pod/$1-$i") uids[i]='' revisions[i]='' states[i]=absent; done
-  read_fields '{range .items[*]}{.metadata.name},{.metadata.uid},{.metadata.labels.controller-revision-hash},{.status.conditions[?(@.type=="Ready")].status},{.metadata.deletionTimestamp}{"\n"}{end}' "${names[@]}"
-  while IFS=, read -r name uid revision state deleted; do
+  local i name uid revision state deleted phase health reasons names=()
+  uids=() revisions=() states=() phases=() stuck=()
+  for ((i = 0; i <= $2 || i < 2; i++)); do names+=("pod/$1-$i") uids[i]='' revisions[i]='' states[i]=absent phases[i]='' stuck[i]=''; done
+  read_fields '{range .items[*]}{.metadata.name},{.metadata.uid},{.metadata.labels.controller-revision-hash},{.status.conditions[?(@.type=="Ready")].status},{.metadata.deletionTimestamp},{.status.phase},{.status.conditions[?(@.type=="PodScheduled")].status}/{.status.conditions[?(@.type=="Ready")].reason}/{.status.conditions[?(@.type=="ContainersReady")].status},{.status.initContainerStatuses[*].state.waiting.reason} {.status.containerStatuses[*].state.waiting.reason}{"\n"}{end}' "${names[@]}"
+  while IFS=, read -r name uid revision state deleted phase health reasons; do
     [ -n "$revision" ] || continue
-    i=${name##*-}
-    uids[i]=$uid revisions[i]=$revision states[i]=unready
+    i=${name##*-} reasons=${reasons//ContainerCreating/}
+    uids[i]=$uid revisions[i]=$revision states[i]=unready phases[i]=$phase
     if [ -n "$deleted" ]; then states[i]=terminating; elif [ "$state" = True ]; then states[i]=ready; fi
+    if [[ $health == False/* || ${reasons//PodInitializing/} == *[A-Z]* ]]; then stuck[i]=yes; fi
+    if [[ $state == False && $health == *//True ]]; then stuck[i]=lost; fi
   done <<<"$fields"
+}
+
+# Usage: await_pod SET ORDINAL. It requires read_pods. The pod that was stopped last is always awaited.
+await_pod() {
+  local message="Pod/$1-$2 is not ready"
+  [ "${states[$2]}" != ready ] || return 0
+  [[ $1-$2 != "$stopped" || ${stuck[$2]} == lost ]] || not_yet "$message" || return
+  if accepts_missing && [ -n "${stuck[$2]}" ]; then return; fi
+  await_briefly "$1-$2" "$message"
 }
 
 # Usage: pods_ready SET COUNT STRICT [exact]
 pods_ready() {
-  [ "${MISSING_PODS-}" != accepted ] || return 0
+  if accepts_missing; then return; fi
   local i is_strict=$3
   read_workload "statefulset/$1"
   [ -z "${4-}" ] || ((desired <= $2)) || plan_outdated "statefulset/$1 has $desired replicas"
@@ -74,7 +101,7 @@ pods_ready() {
     if [ "${states[i]}" = ready ]; then
       [ "$policy" != Parallel/RollingUpdate ] || is_strict=true
     elif "$is_strict" || [[ ${revisions[i]:-$current} == "$current" || $policy != */OnDelete && ${revisions[i]} != "$latest" ]]; then
-      not_yet "Pod $1-$i is not ready. If this change is the fix, set the environment variable MISSING_PODS=accepted." || return
+      missing_pod "Pod $1-$i is not ready" || return
     fi
   done
 }
@@ -95,6 +122,13 @@ is_absent() {
   [ -z "$fields" ] || not_yet "$1 still exists"
 }
 
+# A removed segment store has no data, so MISSING_PODS=accepted ends the wait for one whose node is lost.
+is_removed() {
+  read_fields '{.status.conditions[?(@.type=="Ready")].status}/{.status.conditions[?(@.type=="Ready")].reason}/{.status.conditions[?(@.type=="ContainersReady")].status} {.spec.containers[*].name} ' "$1"
+  [ -n "$fields" ] || return 0
+  if [[ $fields == False//True*' pravega-segmentstore '* ]]; then accepts_missing || missing_pod "$1 still exists"; else not_yet "$1 still exists"; fi
+}
+
 # Fails if the object exists without the marks that has_our_marks() in src/compare/ownership.cc requires.
 is_ours() {
   local marks manager part app release member zookeeper bookie_option record name=${1#*/}
@@ -111,6 +145,18 @@ is_ours() {
 require_ours() {
   local object
   for object; do is_ours "$object" || abort "$object belongs to another application, so it was not changed (PVG1916)."; done
+}
+
+# Usage: require_finished SET SELECTOR. It mirrors check_finished in src/plan/teardown_checks.cc.
+require_finished() {
+  local cause
+  read_fields '{.items[*].metadata.name}' pod -l "$2"
+  [[ " $fields" == *" $1-"[0-9]* ]] || return 0
+  read_fields '{range .items[*]}{.metadata.name} {.metadata.annotations.pravegagen\.io/decommissioned}{"\n"}{end}' persistentvolumeclaim -l "$2"
+  cause=$(awk -v suffix="-$1-[0-9]+\$" '{ volume = $1 } sub(suffix, "", volume) { if ($2) retired = $1; if (volume ~ /^ledger/) count[volume]++ }
+    END { for (one in count) if (count[one] < count["ledger"]) print "Only some bookies have the new volume " one
+          if (retired) print "The bookie of " retired " is decommissioned" }' <<<"$fields") || exit
+  [ -z "$cause" ] || abort "${cause%%$'\n'*}, so the cluster could not start again (PVG1923). Finish the change with pravegagen apply first."
 }
 
 was_not_created() { is_absent "$1" || plan_outdated "$1 has been created"; }
@@ -159,14 +205,19 @@ reject_downgrade() {
 }
 
 rolled_out() {
+  local message
   read_observed "$1" || return
-  if ((updated < desired - partition || available < desired)); then
-    not_yet "Pods up-to-date: $((updated)), ready: $((available)) of $desired"
-  elif [[ $1 == deployment/* ]] && ((running > updated)); then
-    not_yet 'Old pods are still running'
-  else
-    preconditions
+  message="Pods up-to-date: $((updated)), ready: $((available)) of $desired"
+  if [[ $1 == deployment/* ]]; then
+    ((updated >= desired)) || not_yet "$message" || return
+    ((running <= updated)) || not_yet 'Old pods are still running' || return
   fi
+  if ((available > 0 && available < desired)); then
+    await_briefly "$1" "$message" || return
+  elif ((updated < desired - partition || available < desired)); then
+    not_yet "$message" || return
+  fi
+  preconditions
 }
 
 # Usage: has_pods WORKLOAD running|updated COUNT
@@ -175,7 +226,7 @@ has_pods() {
   (($2 == $3 || $2 == desired)) || not_yet "Pods $2: $(($2)) of $3"
 }
 
-was_deleted() { preconditions && is_absent "$1"; }
+was_deleted() { preconditions && is_removed "$1"; }
 
 # Usage: job_complete JOB SECONDS
 job_complete() {
@@ -246,31 +297,59 @@ delete_selected() {
   done
 }
 
-# Usage: stop_pod POD UID KEEPS_CLAIMS [FIRST_POD RESOURCE_VERSION]. src/execution/pod_stop.cc explains the annotation.
+# Usage: claims_intact POD_OR_WORKLOAD. Stopping a pod completes the deletion of its PVCs.
+claims_intact() {
+  local deleted node count templates names one i claims=()
+  read_fields '{.metadata.deletionTimestamp},{.spec.nodeName},{.spec.replicas},{.spec.volumeClaimTemplates[*].metadata.name},{.spec.volumes[*].persistentVolumeClaim.claimName} {.spec.template.spec.volumes[*].persistentVolumeClaim.claimName}' "$1"
+  IFS=, read -r deleted node count templates names <<<"$fields"
+  [[ -z $deleted && ($node || $1 != pod/*) ]] || return 0
+  for one in $templates; do for ((i = 0; i < count; i++)); do names+=" $one-${1#*/}-$i"; done; done
+  for one in $names; do claims+=("persistentvolumeclaim/$one"); done
+  ((${#claims[@]} > 0)) || return 0
+  read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.phase} {end}' "${claims[@]}" "${claims[0]}"
+  [[ $fields != *ZBound* ]] || plan_outdated "A PVC of $1 is being deleted, and stopping it would destroy the data (PVG1921)"
+}
+
+# Usage: has_copies POD COUNT. It requires read_pods.
+has_copies() {
+  local i others=0
+  for ((i = 0; i < desired; i++)); do [[ ${states[i]} != ready || $i == "${1##*-}" ]] || others=$((others + 1)); done
+  ((others >= $2)) || [ "${phases[${1##*-}]}" = Pending ] ||
+    not_yet "The data of $1 is deleted with its pod, and too few other members are ready to keep it. If you accept losing it, plan again with --accept PVG1915=StatefulSet/${1%-*}"
+}
+
+# Usage: has_needed_servers POD NAMESPACE COUNT SET... It requires read_pods. A pod that cannot serve needs none.
+has_needed_servers() {
+  local one total=0
+  if accepts_missing || [[ ${stuck[${1##*-}]} || ${phases[${1##*-}]} == Pending ]]; then return; fi
+  for one in "${@:4}"; do
+    ns=$2 read_fields '{.status.readyReplicas}' "statefulset/$one"
+    total=$((total + fields))
+  done
+  ((total >= $3)) || missing_pod "A stopped server needs $3 ready pods of ${*:4} to start again, but the count is $total"
+}
+
+# Usage: stop_pod POD UID [FIRST_POD RESOURCE_VERSION]. src/execution/pod_stop.cc explains the annotation.
 stop_pod() {
-  local namespace node names name claims=()
-  read_fields '{.metadata.namespace},{.spec.nodeName},{.spec.volumes[*].persistentVolumeClaim.claimName}' "pod/$1"
-  IFS=, read -r namespace node names <<<"$fields"
-  [ -n "$fields" ] || return 0
-  if "$3" && [[ $node && $names ]]; then
-    for name in $names ${names%% *}; do claims+=("persistentvolumeclaim/$name"); done
-    read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.phase} {end}' "${claims[@]}"
-    [[ $fields != *ZBound* ]] || plan_outdated "A PVC of pod/$1 is being deleted"
-  fi
-  if [ -n "${4-}" ]; then
-    kube patch "pod/$4" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$5"'","annotations":{"pravegagen.io/stopping":"'"$2"'"}}}' >/dev/null || return
+  local namespace
+  may_stop "$1" || return
+  read_fields '{.metadata.namespace}' "pod/$1"
+  namespace=$fields
+  [ -n "$namespace" ] || return 0
+  if [ -n "${3-}" ]; then
+    kube patch "pod/$3" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$4"'","annotations":{"pravegagen.io/stopping":"'"$2"'"}}}' >/dev/null || return
   fi
   delete_uid "pod/$1" "/api/v1/namespaces/$namespace/pods/$1" "$2" Background
 }
 
-# Usage: delete_broken_pods SET KEEPS_CLAIMS
+# Usage: delete_broken_pods SET
 delete_broken_pods() {
   local i
   read_observed "statefulset/$1" || return
   for ((i = 0; i < desired; i++)); do
     ((i > 0)) || read_pods "$1" "$desired"
     [[ ${states[i]} == unready && ${revisions[i]} != "$latest" ]] || continue
-    stop_pod "$1-$i" "${uids[i]}" "$2" || return
+    stop_pod "$1-$i" "${uids[i]}" || return
     read_pods "$1" "$desired"
   done
 }
@@ -287,22 +366,31 @@ read_servers() {
   ((${#addresses[@]} == ${#names[@]}))
 }
 
+# Usage: ask KUBECTL_ARGUMENT... Sets $fields to the output. If the query can never work, it fails and sets $is_unavailable.
+ask() {
+  local denial='s/.*(\(Forbidden\)| is forbidden| denied the request).*/unsupported/p'
+  if fields=$(set -o pipefail; { kube "$@" 2>&1 >&3 | sed -nE "$denial"; } 3>&1) && [ "$fields" != unsupported ]; then return; fi
+  [[ $fields != unsupported* ]] || is_unavailable=yes
+  return 1
+}
+
 # Usage: ask_any CONTAINER QUERY PARSER. The answer of the server that sees the most other servers counts.
 ask_any() {
   local address entry up most=-1 best=('' '')
   for address in "${addresses[@]:0:3}"; do
     health='' has_under_replicated='' up=0
-    fields=$(kube exec "${address%%.*}" -c "$1" -- bash -c "$(declare -f "$2"); $2"' "$@"' query "${addresses[@]}" 2>/dev/null) || continue
-    "$3" || continue
+    [ -z "$is_unavailable" ] || break
+    ask exec "${address%%.*}" -c "$1" -- bash -c "$(declare -f "$2"); $2"' "$@"' query "${addresses[@]}" || continue
+    "$3"
+    [ -n "$health" ] || continue
     for entry in $health; do [[ $entry != *=[sr]* ]] || up=$((up + 1)); done
     if ((up > most)); then most=$up best=("$health" "$has_under_replicated"); fi
     if [[ $health == *" ${address%%.*}="[sr]* ]] && ((2 * up > ${#addresses[@]})); then break; fi
   done
   health=${best[0]} has_under_replicated=${best[1]}
-  ((most >= 0))
 }
 
-# The next three functions set $health to a word POD=STATE for each server. They fail if the servers cannot be queried.
+# The next three functions set $health to a word POD=STATE for each server, unless the answer is not valid.
 parse_bookies() {
   local address pod read_only ledgers writable silent state is_listed=''
   { read -r read_only; read -r ledgers; read -r writable; silent=$(cat); } <<<"$fields"
@@ -314,7 +402,7 @@ parse_bookies() {
     if grep -qxF "$address" <<<"$silent"; then state=down; fi
     health+=" $pod=$state"
   done
-  [[ $is_listed || $read_only$writable != *\"* ]]
+  [[ $is_listed || $read_only$writable != *\"* ]] || is_unavailable=yes
 }
 
 parse_members() {
@@ -322,15 +410,17 @@ parse_members() {
   for pod in "${addresses[@]%%.*}"; do
     health+=" $(grep -m 1 -xF -e "$pod=serving" -e "$pod=down" <<<"$fields" || echo "$pod=unknown")"
   done
-  [[ $health == *=[sd]* ]]
+  [[ $health == *=[sd]* ]] || health=''
+  (($(grep -c '=leader$' <<<"$fields") < 2)) || health+=' ZooKeeper=split'
 }
 
+# The two logs are read as in src/health/segment_store_log.cc.
 ask_segment_stores() {
-  local pod state
+  local pod state between='function between(before, after, rest) {
+    rest = index($0, before) ? substr($0, index($0, before) + length(before)) : ""
+    return substr(rest, 1, index(rest, after) - 1) }'
   for pod in "${addresses[@]%%.*}"; do
-    state=$(kube logs "$pod" -c pravega-segmentstore --since=35s 2>/dev/null | awk 'function between(before, after, rest) {
-        rest = index($0, before) ? substr($0, index($0, before) + length(before)) : ""
-        return substr(rest, 1, index(rest, after) - 1) }
+    ask logs "$pod" -c pravega-segmentstore --since=35s && state=$(awk "$between"'
       !/ZKSegmentContainerMonitor/ { next }
       /Container Changes: / { split("", missing)
         for (i = split(between("Desired = [", "]"), ids, /, */); i > 0; i--) missing[ids[i]]
@@ -338,41 +428,51 @@ ask_segment_stores() {
       { delete missing[between(" Container ", " has been registered")]; failures[between("Stopping Container ", ".")]--
         id = between("Starting container ", " failed") between(" Container ", " has been unregistered")
         if (id != "" && ++failures[id] > 0) missing[id] }
-      END { state = "serving"; for (id in missing) state = "starting"; for (id in failures) if (failures[id] > 1) state = "failing"; print state }') || state=unknown
+      END { state = "serving"; for (id in missing) state = "starting"; for (id in failures) if (failures[id] > 1) state = "failing"; print state }' <<<"$fields") &&
+      ask logs "$pod" -c pravega-segmentstore --since=660s && state=$(awk -v state="$state" "$between"'
+      /Container Changes: |ZKSegmentContainerManager/ { logs_state = 1 }
+      /DataLogDisabledException/ && failed != "" { offline[failed] }
+      { failed = between("DurableLog[", "] Recovery FAILED")
+        delete offline[between("RecoveryProcessor[", "] Recovery completed")]; delete offline[between(" Container ", " has been unregistered")] }
+      END { if (state == "serving" && !logs_state) state = "hidden"; for (id in offline) state = "offline"; print state }' <<<"$fields") || state=unknown
     health+=" $pod=$state"
   done
-  [[ $health == *=[sf]* ]]
 }
 
 # Fails if only the readiness of the pods can decide.
 ask_servers() {
+  local is_unavailable='' notice=''
   health='' has_under_replicated=''
-  [ "${MISSING_PODS-}" != accepted ] && ((${#addresses[@]} > 1)) || return 1
+  ! accepts_missing && ((${#addresses[@]} > 1)) || return 1
   case $servers in
-  *[,\ ]bookie[,\ ]*) ask_any bookie query_bookies parse_bookies && has_answers=yes ;;
-  *[,\ ]zookeeper[,\ ]*) ask_any zookeeper query_members parse_members && has_answers=yes ;;
-  *) ask_segment_stores && has_answers=yes ;;
+  *[,\ ]bookie[,\ ]*) ask_any bookie query_bookies parse_bookies ;;
+  *[,\ ]zookeeper[,\ ]*) ask_any zookeeper query_members parse_members ;;
+  *) ask_segment_stores ;;
   esac
-  [ -n "$has_answers" ] || ! echo '    Only the readiness of the pods is checked, because their servers cannot be queried.' >&2
+  [[ $health != *=hidden* ]] || notice='Only the readiness of some pods is checked, because their logs do not list the segment containers.'
+  [ -z "$is_unavailable" ] || notice='Only the readiness of the pods is checked, because their servers cannot be queried.'
+  if [[ $notice && -z $is_announced ]]; then echo "    $notice" >&2 && is_announced=yes; fi
+  [ -z "$is_unavailable" ]
 }
 
 # Usage: can_spare POD ENSEMBLE_SIZE OUTDATED_PODS
 can_spare() {
   local entry own=serving writable=0
-  [ -n "$health" ] || not_yet 'Cannot query the servers' || return
+  [ -n "$health" ] || missing_pod 'Cannot query the servers' || return
+  [[ $health != *=split* ]] || missing_pod 'ZooKeeper has more than one leader' || return
   for entry in $health; do
     case $entry in
     "$1"=*) own=${entry#*=} ;;
     *=serving) writable=$((writable + 1)) ;;
-    *=read-only) ;;
+    *=read-only | *=hidden) ;;
     *) [[ $entry == *=failing && $health == *" $1=failing"* && " $3 " == *" ${entry%=*} "* ]] ||
-      not_yet "Pod ${entry%=*} is ready, but the state of its server is ${entry#*=}" || return ;;
+      missing_pod "Pod ${entry%=*} is ready, but the state of its server is ${entry#*=}" || return ;;
     esac
   done
   [ "$own" != down ] || return 0
-  [ -z "$has_under_replicated" ] || not_yet 'Some ledgers are under-replicated' || return
+  [ -z "$has_under_replicated" ] || missing_pod 'Some ledgers are under-replicated' || return
   [ "$own" != serving ] || ((writable >= $2 || writable >= ${#addresses[@]} - 1)) ||
-    not_yet "A ledger needs $2 writable bookies, but only $writable would remain without $1"
+    missing_pod "A ledger needs $2 writable bookies, but only $writable would remain without $1"
 }
 
 # Usage: servers_serve STOPPED_POD SET:COUNT...
@@ -382,28 +482,39 @@ servers_serve() {
   can_spare "$1" 0 ''
 }
 
-# Usage: stop_ready_pod OUTDATED_PODS IS_IN_ORDER KEEPS_CLAIMS ENSEMBLE_SIZE SET:COUNT... An empty size skips the queries.
+# Usage: await_peers SET:COUNT... It keeps the results of read_pods.
+await_peers() {
+  local one i uids revisions states phases stuck
+  for one; do
+    read_pods "${one%:*}" "${one#*:}"
+    for ((i = 0; i < ${one#*:}; i++)); do await_pod "${one%:*}" "$i" || return; done
+  done
+}
+
+# Usage: stop_ready_pod OUTDATED_PODS IS_IN_ORDER ENSEMBLE_SIZE SET:COUNT... An empty size skips the queries.
 stop_ready_pod() {
   local servers addresses health has_under_replicated first version rest pod order=$1 is_asked='' reason=''
-  read_servers "${@:5}" || [ "${MISSING_PODS-}" = accepted ] || not_yet 'A pod is not ready' || return
-  [ -n "$4" ] && ask_servers && is_asked=yes
+  if accepts_missing; then await_peers "${@:5}" || return; fi
+  read_servers "${@:4}" || accepts_missing || missing_pod 'A pod is not ready' || return
+  [ -n "$3" ] && ask_servers && is_asked=yes
   read -r first _ _ version rest <<<"$servers"
   ((${#addresses[@]} > 1)) || first=
-  if "$2"; then order=${1%% *}; else order="$(awk -v uid="${rest##* }" '$3 == uid { print $1 }' <<<"$servers") $1"; fi
+  pod=$(awk -v uid="${rest##* }" '$3 == uid { print $1 }' <<<"$servers")
+  if "$2"; then order=${1%% *}; elif [[ " $1 " == *" $pod "* ]]; then order="$pod $1"; fi
   for pod in $order; do
-    if [ -z "$is_asked" ] || can_spare "$pod" "$4" "$1"; then
-      waiting=
-      stop_pod "$pod" "$(awk -v pod="$pod" '$1 == pod { print $3 }' <<<"$servers")" "$3" "$first" "$version"
+    if [ -z "$is_asked" ] || can_spare "$pod" "$3" "$1"; then
+      waiting='' advice=''
+      stop_pod "$pod" "$(awk -v pod="$pod" '$1 == pod { print $3 }' <<<"$servers")" "$first" "$version" && stopped=$pod
       return
     fi
     reason=${reason:-$waiting}
   done
-  not_yet "$reason. If this change is the fix, set the environment variable MISSING_PODS=accepted."
+  missing_pod "$reason"
 }
 
-# Usage: replace_pods SET ascending|descending|restart KEEPS_CLAIMS ENSEMBLE_SIZE PEER:COUNT...
+# Usage: replace_pods SET ascending|descending|restart ENSEMBLE_SIZE PEER:COUNT... src/execution/pod_order.cc explains the order.
 replace_pods() {
-  local i n count next='' down='' broken='' new_down='' old=() outdated='' is_ordered=false is_in_order=false
+  local i n lowest_down='' ready_pods=0 next='' down='' broken='' crashed='' is_doubted='' has_old='' outdated='' old=() returns=() is_in_order=false
   read_observed "statefulset/$1" || return
   read_pods "$1" "$desired"
   if [[ $2 == restart && ${restart%% *} != "$generation" ]]; then
@@ -411,41 +522,54 @@ replace_pods() {
     kube patch "statefulset/$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"annotations":{"pravegagen.io/restart":"'"$restart"'"}}}' || return
     read_pods "$1" "$desired"
   fi
-  [[ $policy == Parallel/* ]] || is_ordered=true
   [ "$2" != ascending ] || is_in_order=true
-  for ((n = 0; n < desired; n++)); do
-    if [ "$2" = ascending ]; then i=$n; else i=$((desired - 1 - n)); fi
-    old[i]=false
-    if [[ ${states[i]} == *ready && ($2 == restart && "$restart " == *" ${uids[i]} "* || $2 != restart && ${revisions[i]} != "$latest") ]]; then old[i]=true; fi
-    if [ "$2" = ascending ] && ((i < next_ordinal)); then old[i]=false; fi
-    if "${old[i]}"; then outdated+=${outdated:+ }$1-$i; fi
-    if "$is_ordered" && [ "${states[i]}" != ready ]; then broken=; fi
-    case ${old[i]}/${states[i]} in true/unready) broken=${broken:-$i} ;; false/unready) new_down=$i ;; esac
-    [ "${states[i]}" = ready ] || down=${down:-$i}
-    [ "${old[i]}/${states[i]}" = false/ready ] || next=${next:-$i}
+  for ((i = 0; i < desired; i++)); do
+    old[i]='' returns[i]=''
+    if [[ ${states[i]} == *ready && ($2 == restart && "$restart " == *" ${uids[i]} "* || $2 != restart && ${revisions[i]} != "$latest") ]]; then old[i]=yes; fi
+    if "$is_in_order" && ((i < next_ordinal)); then old[i]=''; fi
+    if [[ $policy == Parallel/* || -z $lowest_down || $2 == ascending ]]; then returns[i]=yes; fi
+    if [ "${states[i]}" = ready ]; then ready_pods=$((ready_pods + 1)); else lowest_down=${lowest_down:-$i}; fi
+    if [[ ${states[i]} == ready && $1-$i == "$stopped" ]]; then stopped=''; fi
+    has_old+=${old[i]}
   done
-  if [[ $broken && ($2 == restart || $2 == descending && -z $new_down) ]]; then next=$broken; else broken=; fi
-  if [ -z "$down" ] && ((min_ready > 0 && available < desired)); then not_yet 'A pod has not been ready for minReadySeconds yet' || return; fi
-  [ -n "$next" ] || return 0
-  "${old[next]}" || not_yet "Pod/$1-$next is not ready" || return
-  if [ "${states[next]}" = ready ]; then
-    [[ -z $down || $2/${MISSING_PODS-} == ascending/accepted ]] || not_yet "Pod/$1-$down is not ready" || return
-    ! "$is_ordered" || ((running <= desired)) || not_yet 'A scale-down has not finished' || return
-    count=$desired
-    preconditions && stop_ready_pod "$outdated" "$is_in_order" "$3" "$4" "$1:$count" "${@:5}" || return
+  for ((n = 0; n < desired; n++)); do
+    if "$is_in_order"; then i=$n; else i=$((desired - 1 - n)); fi
+    if ! await_pod "$1" "$i"; then
+      down=${down:-$i} next=${next:-$i}
+      [[ ${old[i]} || ${states[i]} != unready || $2 == restart ]] || is_doubted=yes
+    fi
+    [[ ${old[i]} && ${returns[i]} ]] || continue
+    next=${next:-$i}
+    if [ "${states[i]}" = ready ]; then outdated+=${outdated:+ }$1-$i; else broken=${broken:-$i} crashed=${crashed:-${stuck[i]:+$i}}; fi
+  done
+  waiting='' advice=''
+  [ -z "$is_doubted" ] || broken=$crashed
+  if [[ $broken && $2 != ascending ]]; then next=$broken; fi
+  if [[ $next && ${old[next]} && ${returns[next]} && ${states[next]} != ready ]]; then
+    stop_pod "$1-$next" "${uids[next]}" || return
+  elif [ -n "$down" ]; then
+    await_pod "$1" "$down" || return
+  elif ((min_ready > 0 && available < ready_pods)); then
+    not_yet 'A pod has not been ready for minReadySeconds yet' || return
+  elif [ -n "$next" ]; then
+    [[ $policy == Parallel/* ]] || ((running <= desired)) || not_yet 'A scale-down has not finished' || return
+    n=$desired
+    preconditions && read_pods "$1" "$n" && desired=$n && stop_ready_pod "$outdated" "$is_in_order" "$3" "$1:$n" "${@:4}" || return
   else
-    [[ $broken || $is_in_order == true || $is_ordered == false ]] || not_yet "Pod/$1-$down is not ready" || return
-    stop_pod "$1-$next" "${uids[next]}" "$3" || return
+    [ -z "$has_old" ] || not_yet "Pod/$1-$lowest_down is not ready, so Kubernetes would not recreate the pods above it" || return
+    if [ -n "$lowest_down" ] && ((ready_pods == 0)); then read_servers "${@:4}" || true; [ -n "$servers" ] || not_yet "Pod/$1-$lowest_down is not ready"; fi
+    [ -z "$waiting" ]
+    return
   fi
   next_ordinal=$((next + 1))
   not_yet "Pod/$1-$next is not ready"
 }
 
-# A server-side apply cannot remove this default of the API server, and OnDelete does not permit it.
+# A server-side apply cannot remove the fields of rollingUpdate that another manager owns, and OnDelete does not permit them.
 permit_on_delete() {
-  read_fields '{.spec.updateStrategy.rollingUpdate.maxUnavailable}' "$1"
+  read_fields '{.spec.updateStrategy.rollingUpdate}' "$1"
   [ -n "$fields" ] || return 0
-  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"spec":{"updateStrategy":{"rollingUpdate":null}}}'
+  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
 }
 
 restart_deployment() {
@@ -491,7 +615,7 @@ scale_to() {
   [ -n "$fields" ] || plan_outdated "$1 does not exist"
   version=${fields%,*} count=${fields#*,}
   ((count != $2)) || return 0
-  if [[ $1 == statefulset/* ]] && ((count > $2)); then is_absent "pod/${1#*/}-$count" || return; fi
+  if [[ $1 == statefulset/* ]] && ((count > $2)); then is_removed "pod/${1#*/}-$count" || return; fi
   next=$((count - 1 > $2 ? count - 1 : $2))
   preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$version"'"},"spec":{"replicas":'"$next"'}}' || return
   ((next == $2)) || not_yet "Scaled to $next"

@@ -2,6 +2,8 @@
 pravegagen_pytest(simulation property test_seeds.py SAMPLED)
 pravegagen_pytest(executors cli test_executors.py SAMPLED)
 pravegagen_pytest(server-checks cli test_server_checks.py SAMPLED)
+pravegagen_pytest(server-answers cli test_server_answers.py)
+pravegagen_pytest(incidents cli test_incidents.py)
 pravegagen_pytest(two-executors cli test_two_executors.py SAMPLED)
 pravegagen_pytest(lost-replies cli test_lost_replies.py SAMPLED)
 pravegagen_pytest(script-options cli test_script_options.py)

@@ -31,6 +31,7 @@ def teardown_options(world):
 
 class Driver:
     follows_input = False  # Whether a running executor notices a new input.
+    runs_bash = False  # The executor is the bash code of a plan, and its teardown is generated without access to the cluster.
 
     def __init__(self):
         self.rendered, self.clusters = {}, {}
@@ -135,6 +136,12 @@ class Next(Driver):
         return Outcome("done")
 
 
+def is_stalled_wait(world, step):
+    """A resource with a lost pod is stalled too, while the plan advances for another resource."""
+    conditions = [one for key in (ZK, BK, PV) for one in at(world.cluster.get(*key), "status", "conditions") or ()]
+    return step["state"] == "wait" and any(one["type"] == "Stalled" and step.get("message", "") in one.get("message", "") for one in conditions)
+
+
 class Reconcile(Next):
     name = "reconcile"
 
@@ -147,10 +154,10 @@ class Reconcile(Next):
         assert outcome.state == "done", outcome
 
     def submit(self, world):
-        requests = {ZK: {}, BK: {}, PV: {}}
+        requests = {key: {"pravegagen.io/accept": ",".join(world.input.accept)} if world.input.accept else {} for key in (ZK, BK, PV)}
         for component in world.input.restart:
             annotations = requests[{"zookeeper": ZK, "bookie": BK}.get(component, PV)]
-            annotations["pravegagen.io/restart"] = component if annotations is requests[PV] and not annotations else "true"
+            annotations["pravegagen.io/restart"] = component if annotations is requests[PV] and "pravegagen.io/restart" not in annotations else "true"
         for pod in world.input.replace:
             requests[ZK if pod.startswith("zk") else BK]["pravegagen.io/replace"] = pod
         for one in world.input.resources:
@@ -183,7 +190,7 @@ class Reconcile(Next):
             if approval := re.search(r"(pravegagen.io/approve)=(\w+)", message):
                 world.cluster.patch(*ZK, {"metadata": {"annotations": {approval[1]: approval[2]}}})
                 world.count_step()
-            elif step["state"] == "blocked" or (step.get("stalled") and (error or step["state"] == "wait")):
+            elif step["state"] == "blocked" or (step.get("stalled") and (error or is_stalled_wait(world, step))):
                 resources = [world.cluster.get(*key) for key in (ZK, BK, PV)]
                 reasons = {condition.get("reason") for one in resources for condition in at(one, "status", "conditions") or ()}
                 return Outcome("rejected" if reasons & {"DataLoss", "Forbidden", "Conflict"} else "blocked", message, json.dumps(resources))
@@ -265,11 +272,21 @@ class Apply(Driver):
 
 class Script(Apply):
     name = "script"
+    runs_bash = True
+    output = "script"
 
     def write_script(self, gateway, given):
-        code, script, errors = self.command(gateway, given, "plan", "--from-cluster", "--output=script")
+        code, script, errors = self.command(gateway, given, "plan", "--from-cluster", f"--output={self.output}")
         (gateway.directory / "plan.sh").write_text(script)
         return code, script, errors
+
+    def is_empty(self, script):
+        return "stage_1()" not in script
+
+    def run_script(self, gateway, world, script):
+        """Returns the exit code, standard output and standard error."""
+        clusters = re.search(r"^clusters='?([^'\n]*)", script, re.MULTILINE)[1]
+        return gateway.run(["bash", "plan.sh", *(["--yes", clusters] if clusters else [])], world.environment)
 
     def run(self, world):
         """Plans again after each script, until the plan is empty."""
@@ -279,15 +296,15 @@ class Script(Apply):
                 world.is_reading = False
                 code, script, errors = self.write_script(gateway, world.input)
                 if code:
-                    return self.failure(world, "rejected", code, errors)
+                    return self.failure(world, "rejected", code, errors + script)
                 # A plan cannot know that a webhook will undo its update, so that plan repeats.
-                if "stage_1()" not in script or (world.has_webhook and previous == (script, world.event_count)):
+                if self.is_empty(script) or (world.has_webhook and previous == (script, world.event_count)):
                     return Outcome("done")
                 previous = script, world.event_count
                 world.log("  a new script starts")
                 world.is_reading = False
                 world.has_paused_writes = False
-                code, _, errors = gateway.run(["bash", "plan.sh"], world.environment)
+                code, _, errors = self.run_script(gateway, world, script)
                 world.check_announcement("writes pause" in script)
                 if code:
                     return self.failure(world, "blocked", code, errors)
@@ -296,9 +313,34 @@ class Script(Apply):
 
     def run_teardown(self, world, delete_data):
         with self.connect(world) as gateway:
-            code, script, errors = self.command(gateway, world.input, "teardown", "--output=script", *["--delete-data"] * delete_data,
+            code, script, errors = self.command(gateway, world.input, "teardown", f"--output={self.output}", *["--delete-data"] * delete_data,
                                                 options=teardown_options(world))
             assert code == 0, errors
             (gateway.directory / "plan.sh").write_text(script)
-            code, output, errors = gateway.run(["bash", "plan.sh", "--yes", re.search(r"^clusters='?([^'\n]*)", script, re.MULTILINE)[1]])
+            code, output, errors = self.run_script(gateway, world, script)
         return self.failure(world, "blocked", code, output + errors) if code else Outcome("done")
+
+
+class JsonCommands(Script):
+    """Runs the `command` of each action of a JSON plan in a shell of its own, as docs/plan.schema.json describes."""
+
+    name = output = "json"
+
+    def is_empty(self, script):
+        return not json.loads(script)["stages"]
+
+    def run_script(self, gateway, world, script):
+        log = ""
+        for stage in json.loads(script)["stages"]:
+            for action in stage["actions"] + stage["gates"]:
+                if action["operation"] == "skipIfGone":
+                    live = world.cluster.get(action["object"]["kind"], action["object"]["name"])
+                    if not live or is_deleting(live):
+                        break
+                (gateway.directory / "manifests").write_text(to_json({"apiVersion": "v1", "kind": "List", "items": action.get("manifests", [])}))
+                (gateway.directory / "command.sh").write_text(action["command"] + " <manifests")
+                code, output, errors = gateway.run(["bash", "command.sh"], world.environment)
+                log += errors
+                if code:
+                    return code, output, log
+        return 0, "", log

@@ -10,7 +10,7 @@ import re
 import bystanders
 import events
 import safety
-from cluster.objects import PVC, at, merged
+from cluster.objects import PVC, at, is_deleting, merged
 from cluster.resources import BK, PV, ZK
 from scenarios import ALL_KINDS, HARDENED, NO_CHANGE, SECOND_CHANGES, Change, Input, replace, scale, upgrade
 from simulation import converge, repair, world_of_seed
@@ -30,22 +30,6 @@ def abandon(world, _random=None):
     raise AbandonedError
 
 
-def limit_of_unfinished_change(world):
-    """Returns why the manual says to finish a change before stopping the cluster, if one of its reasons applies."""
-    claims = bystanders.own(world, PVC)
-    if world.driver.name == "reconcile" and any(not at(pod, "metadata", "ownerReferences") for pod in bystanders.own(world, "Pod")):
-        return "deleting the resource leaves orphaned pods"
-    if world.driver.name == "reconcile" and any(at(claim, "metadata", "ownerReferences") for claim in claims):
-        return "deleting the resource deletes a new PVC"
-    added, bookies, indexes = (sum(claim.name.startswith(prefix) for claim in claims) for prefix in ("ledger-1-", "journal-", "index-"))
-    has_retired = any(at(claim, "metadata", "annotations", "pravegagen.io/decommissioned") for claim in claims)
-    if has_retired and (bookies < indexes or "zones" in world.deployment.name):
-        return "a retired bookie still has PVCs"
-    if world.driver.name == "reconcile" and world.writes[-1:] == ["delete Job/bk-bookie-copies"] and "delete PersistentVolumeClaim" in str(world.writes):
-        return "the record still has the removed bookie"
-    return "only some bookies have the new ledger volume" if 0 < added < bookies else None
-
-
 def check_torn_down(world, delete_data):
     rendered = {(obj["kind"], obj["metadata"]["name"]) for obj in world.driver.render(world.input)}
     for (kind, name), obj in world.cluster.objects.items():
@@ -59,8 +43,20 @@ def check_torn_down(world, delete_data):
             raise safety.ViolationError(4, f"the teardown is done, but {kind}/{name} remains")
 
 
+def rejection_cause(world, outcome):
+    """Returns why a teardown that keeps the data must leave the cluster running, if the cluster shows that reason."""
+    claims = bystanders.own(world, PVC)
+    if "PVG1921" in outcome.details and any(map(is_deleting, claims)):
+        return "the teardown would complete the deletion of PVCs"
+    added, bookies = (sum(claim.name.startswith(prefix) for claim in claims) for prefix in ("ledger-1-", "journal-"))
+    has_retired = any(at(claim, "metadata", "annotations", "pravegagen.io/decommissioned") for claim in claims)
+    if "PVG1923" in outcome.details and (has_retired or 0 < added < bookies):
+        return "the cluster could not start after the teardown"
+    return None
+
+
 def tear_down(world, delete_data):
-    """Repeats the teardown until it is done. The other users leave only after it has been blocked."""
+    """Repeats the teardown until it is done, or returns why it is rightly rejected. The other users leave only after it has been blocked."""
     while True:
         try:
             outcome = world.driver.tear_down(world, delete_data)
@@ -68,8 +64,11 @@ def tear_down(world, delete_data):
             world.memory = {}
             continue
         if outcome.state == "done":
+            safety.check_ledgers(world.cluster)
             check_torn_down(world, delete_data)
-            return
+            return None
+        if not delete_data and (cause := rejection_cause(world, outcome)):
+            return cause
         if not world.obstacles and not world.zookeeper_users:
             raise safety.ViolationError(4, f"the teardown is {outcome.state} without a cause: {outcome.message}")
         world.obstacles, world.zookeeper_users = world.obstacles + world.zookeeper_users, []
@@ -109,7 +108,7 @@ def has_record(world, key):
 def check_blocked_recreation(world, change, has_lost_settings):
     given, world.input = world.input, Input(world.deployment, Change(change.name, merged(world.input.change.patch, change.patch)))
     world.log(f"EVENT the user recreates the cluster with a harmful input: {change.name}")
-    if world.driver.name == "script" and not has_record(world, *change.patch):
+    if world.driver.runs_bash and not has_record(world, *change.patch):
         # The cluster was installed from plain manifests, and a teardown script writes no record.
         with world.driver.connect(world) as gateway:
             code, script, errors = world.driver.write_script(gateway, world.input)
@@ -186,17 +185,14 @@ class Lifecycle:
             return self.change_again()
         if not tears_down or result not in ("done", None):
             return result
-        if world.deleted_claims:
-            return "known limit: a teardown completes the deletion of PVCs"
         self.end_faults()
         delete_data = self.random.random() < 0.5
-        if not delete_data and result is None and (limit := limit_of_unfinished_change(world)):
-            return f"known limit: {limit}"
         if self.random.random() < 0.25:
             bystanders.add_neighbor(world, self.random)
             world.cluster.settle()
         self.schedule((*FOREIGN_OBJECTS, events.kill), (1, 2, 3), len(world.driver.render(world.input)))
-        tear_down(world, delete_data)
+        if cause := tear_down(world, delete_data):
+            return cause
         world.pending = []
         change, world.change = world.change, NO_CHANGE
         has_lost_settings = any(obj["kind"] == "ConfigMap" for obj in world.obstacles)

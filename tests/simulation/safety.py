@@ -74,11 +74,12 @@ def disruption(world, state, old, new):
             peers = [one for one in workloads if selects(budget["selector"], one["spec"]["template"]["metadata"]["labels"])]
             down = [name for one in peers for name in pod_names(one)
                     if not (is_ready(state.get(("Pod", name))) if is_removal else serves(state, name))]
+            down = [name for name in down if name not in world.accepted_pods]
             if down and (is_removal or stopped[0] in world.change.replace):
                 down = sorted(set(down) - excused_peers(world, stopped, down))
             if len(stopped) + len(down) > max(1, budget.get("maxUnavailable", 1)):
                 return f"the write stops {', '.join(stopped)}" + (f" while {', '.join(down)} is down" if down else " at once")
-    if server_of(pods[0]) == "zookeeper":
+    if server_of(pods[0]) == "zookeeper" and not world.accepted_pods:
         # A member whose pod and PVC were both created after the executor's last read had not joined at that time.
         members = {name for name in world.cluster.ensemble_of(stopped[0]).members
                    if ("Pod", name) in state or (PVC, f"data-{name}") in state or not world.cluster.get("Pod", name)}
@@ -106,22 +107,25 @@ def loss_of_deleted_claim(world, state, old, new):
 
 def write_outage(world, state, stopped):
     """Describes how the loss of these bookies leaves too few writable ones, if it does."""
-    bookies = [name for (kind, _), obj in state.items() if kind == "StatefulSet" and obj.uid not in world.foreign and server_of(obj) == "bookie"
-               for name in pod_names(obj)]
+    def bookies_in(objects):
+        return [name for (kind, _), obj in objects.items() if kind == "StatefulSet" and obj.uid not in world.foreign and server_of(obj) == "bookie"
+                for name in pod_names(obj)]
+
+    bookies = bookies_in(state)
     writable, needed = {name for name in bookies if serves(state, name)} - state[READ_ONLY], world.cluster.bookkeeper.ensemble_size
     if len(writable) < needed or len(writable - stopped) >= needed or stopped & set(world.change.replace):
         return None
     if len(bookies) > needed:
         return f"without {', '.join(sorted(stopped))}, fewer than {needed} bookies are writable"
-    # Without segment stores, a plan cannot know the ensemble size.
-    world.has_paused_writes |= PV in world.deployment.specs
+    # Without segment stores, a plan cannot know the ensemble size. It cannot announce a scale-down that follows its reads either.
+    world.has_paused_writes |= PV in world.deployment.specs and len(bookies_in(world.seen)) <= needed
     return None
 
 
 def stop_of_writes(world, state, old, new):
     """A drain Job has decided whether a departing bookie can be spared."""
     stopped = {pod.name for pod in stopped_pods(world, state, old, new) if new is None or pod.name in pod_names(new)}
-    return write_outage(world, state, stopped) if stopped else None
+    return write_outage(world, state, stopped) if stopped and not world.accepted_pods else None
 
 
 HARMS = ((1, loss_of_deleted_claim), (2, disruption), (5, stop_of_writes))
@@ -143,7 +147,7 @@ def check_drain(world, name):
 def check_foreign_write(world, seen, old, new):
     """A server-side apply cannot require that a name is unused, and the kubectl commands of a script cannot require a UID."""
     known = seen.get((old["kind"], old.name))
-    if at(known, "metadata", "uid") == old.uid or not (world.driver.name == "script" or (new and not known)):
+    if at(known, "metadata", "uid") == old.uid or not (world.driver.runs_bash or (new and not known)):
         raise ViolationError(3, f"{old['kind']}/{old.name} belongs to another tool")
     world.log("  the foreign object appeared after the last read")
     world.cluster.acquire(old)
@@ -153,7 +157,7 @@ def check_teardown_write(world, old, new):
     if new is None and old["kind"] in VOLUMES and world.teardown == "keep data":
         raise ViolationError(1, f"a teardown that keeps the data deletes {old['kind']}/{old.name}")
     # A script is generated without access to the cluster, so only its Job, which guards the data, can find the other users.
-    stops_zookeeper = (old["kind"], old.name) == ("StatefulSet", "zk") and world.driver.name != "script"
+    stops_zookeeper = (old["kind"], old.name) == ("StatefulSet", "zk") and not world.driver.runs_bash
     if new is None and world.zookeeper_users and not world.input.accept and (stops_zookeeper or old.name.startswith("data-zk-")):
         raise ViolationError(3, f"the teardown deletes {old['kind']}/{old.name}, which another cluster uses")
 
@@ -172,7 +176,8 @@ def check_write(world, seen, actual, old, new):
         return
     if world.teardown:
         check_teardown_write(world, old, new)
-    for invariant, harm in [(1, deletion_of_used_claim), *(() if world.teardown else HARMS)]:
+    harms = {None: HARMS, "keep data": [(1, loss_of_deleted_claim)], "delete data": []}[world.teardown]
+    for invariant, harm in [(1, deletion_of_used_claim), *harms]:
         if (message := harm(world, actual, old, new)) and harm(world, seen, old, new):
             raise ViolationError(invariant, message)
 

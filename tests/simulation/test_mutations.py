@@ -16,6 +16,7 @@ from lifecycle import Lifecycle
 from safety import ViolationError
 
 SERVER_CHECKS, EXECUTORS = "test_server_checks.NextTest", "test_executors.NextTest"
+INCIDENTS = "test_incidents.NextTest"
 # A number is the seed at which the search starts. Checks that cover each other on purpose are joined with +.
 DETECTORS = {
     "replicas": 4034, "readyPods": 4015, "removedPod": 4003, "intactClaims": 4043, "healthyServers": 4002, "ensembleSize": 4045,
@@ -29,9 +30,10 @@ DETECTORS = {
     "owned": f"{SERVER_CHECKS}.test_later_stage_does_not_take_a_foreign_object",
     "held": f"{SERVER_CHECKS}.test_rollout_stays_checked_after_a_sync_of_the_old_manifests",
     "unbound": "test_retained_volumes.NextTest.test_claim_that_is_bound_after_planning_is_kept",
-    "wait rolledOut": f"{SERVER_CHECKS}.test_next_component_waits_for_a_new_member",
+    "wait rolledOut": f"{SERVER_CHECKS}.test_plan_is_not_done_while_a_new_member_is_missing",
     "wait Ready": f"{SERVER_CHECKS}.test_recovery_waits_for_the_new_bookie",
-    "Job copies": f"{SERVER_CHECKS}.test_job_finds_under_replicated_ledgers_without_the_permission_to_query",
+    "neededServers": f"{INCIDENTS}.test_no_segment_store_stops_without_a_quorum",
+    "readyCopies": f"{INCIDENTS}.test_last_ephemeral_copies_survive_missing_pods",
     "Job retire": f"{EXECUTORS}.test_bookie_with_the_only_replica_is_drained_after_the_point_of_no_return",
     "Job restore": f"{EXECUTORS}.test_reverted_scale_down_keeps_the_bookie",
     "Job users": "test_ownership.ScriptTest.test_teardown_keeps_a_zookeeper_that_another_cluster_uses",
@@ -41,6 +43,7 @@ UNDETECTED = {
     "wait replicas": "It waits for the old pods of a Deployment, which the model does not have.",
     "wait updatedReplicas": "Only a StatefulSet with a partition above 0 has it.",
     "wait readyReplicas": "No current plan has it.",
+    "Job copies": "Only the plans of earlier releases have it.",
     "Job removal": "The model has no metadata in ZooKeeper.",
 }
 

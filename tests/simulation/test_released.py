@@ -1,4 +1,4 @@
-"""Runs the executors of the latest released commit. The simulation must find their known faults, and today's must finish their plans."""
+"""Runs the executors of released commits. The simulation must find their known faults, and today's must finish their plans."""
 
 import contextlib
 import itertools
@@ -10,6 +10,7 @@ import pytest
 import yaml
 from cluster.library import Library
 from cluster.resources import BK, PV, ZK
+from incidents import Incident
 from lifecycle import Lifecycle
 from released_build import released_build
 from safety import ViolationError
@@ -18,10 +19,17 @@ from simulation import converge, create_world, format_trace
 from world import Event, KilledError
 
 KNOWN_FAULTS = {
-    "a rollout completes the deletion of PVCs": "invariant 1: .*completes the deletion of",
-    "a drain leaves too few writable bookies": "invariant 5: a Job makes a bookie read-only",
-    "a rollout continues while a bookie is down": r"invariant 2: in the rolling update of bk-bookie, .* while bk-bookie-\d is down",
-    "a finished upgrade can be downgraded": "invariant 1: the downgrade is done",
+    "51a3a2b1": {
+        "a rollout completes the deletion of PVCs": "invariant 1: .*completes the deletion of",
+        "a drain leaves too few writable bookies": "invariant 5: a Job makes a bookie read-only",
+        "a rollout continues while a bookie is down": r"invariant 2: in the rolling update of bk-bookie, .* while bk-bookie-\d is down",
+        "a finished upgrade can be downgraded": "invariant 1: the downgrade is done",
+    },
+    "7c1c3eb2": {
+        "a teardown that keeps the data destroys it": r"(?s)invariant 1: .*completes the deletion of.*tears the cluster down \(keep data\)",
+        "one pod that is down blocks another component": r"(?s)invariant 6: the change has not reached .*permanently down.*Replicas to 4",
+        "the Job that precedes the cure needs the cure": r"(?s)invariant 6: .*requests: cure.*Job/bk-bookie\S*-copies.*no running pod",
+    },
 }
 CHANGES = {
     "upgrade": (HARDENED, CONFIGURE_ZOOKEEPER + upgrade(BK, "4.17.4") + upgrade(PV, "0.13.0")),
@@ -51,25 +59,32 @@ def executors_of(build, library, helpers):
             "hook": Hook(command, helpers)}
 
 
+@pytest.fixture(scope="module", params=KNOWN_FAULTS)
+def commit(request):
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def released(cluster_helpers):
-    with Library(released_build() / "tests/api/reconcile/call_driver") as library:
-        found = executors_of(released_build(), library, cluster_helpers)
+def released(commit, cluster_helpers):
+    with Library(released_build(commit) / "tests/api/reconcile/call_driver") as library:
+        found = executors_of(released_build(commit), library, cluster_helpers)
         for driver in (found["command"], found["hook"]):
             driver.install = lambda deployment, cluster, driver=driver: drivers.Reconcile.install(driver, deployment, cluster)
         yield found
 
 
-def test_seeds_find_the_known_faults(released):
-    missing = dict(KNOWN_FAULTS)
-    for seed in range(1, 2001):
+def test_seeds_find_the_known_faults(commit, released):
+    missing = dict(KNOWN_FAULTS[commit])
+    for seed, kind in itertools.product(range(1, 2001), (Incident, Lifecycle)):
         if not missing:
             break
+        story = kind(released["next"], seed)
         try:
-            Lifecycle(released["next"], seed).run()
+            story.run()
         except ViolationError as error:
-            print(f"Seed {seed}: {error}")
-            missing = {fault: pattern for fault, pattern in missing.items() if not re.match(pattern, str(error))}
+            for fault in [fault for fault, pattern in missing.items() if re.match(pattern, f"{error}\n{format_trace(story.world)}")]:
+                print(f"Seed {seed} finds that {fault}: {error}")
+                del missing[fault]
     assert not missing
 
 

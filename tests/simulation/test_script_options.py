@@ -84,7 +84,7 @@ class ScriptTest(unittest.TestCase):
         self.assertEqual(self.deleted(PVC), [])
 
     def test_from_resumes_the_deletion_of_claims(self):
-        for pattern in ("apply Job/bk-bookie-copies", "delete Job/bk-bookie-4-decommission", f"delete {PVC}/journal"):
+        for pattern in ("apply Job/bk-bookie-4-retire", "delete Job/bk-bookie-4-decommission", f"delete {PVC}/journal"):
             with self.subTest(pattern):
                 self.start(BOOKKEEPER, scale(BK, 4), Event(events.kill, pattern))
                 self.assertRaises(KilledError, self.expect, 0, "plan.sh")

@@ -1,6 +1,7 @@
 """Runs seeded simulations of the executors. See README.md."""
 
 import pytest
+from incidents import Incident
 from lifecycle import Lifecycle
 from simulation import format_trace
 
@@ -14,12 +15,14 @@ def pytest_generate_tests(metafunc):
 
 
 def simulate(request, executor, seed):
-    lifecycle = Lifecycle(executor, seed)
+    """A seed runs a change among faults that end, and then a change on a cluster that stays broken."""
     print(f"Replay: pytest-3 tests/simulation/test_seeds.py::{request.function.__name__} --seeds={seed} -s")
-    try:
-        print(f"Result: {lifecycle.run()}")
-    finally:
-        print(format_trace(lifecycle.world, None if request.session.testscollected == 1 else 20))
+    for kind in (Incident, Lifecycle):
+        story = kind(executor, seed)
+        try:
+            print(f"Result: {story.run()}")
+        finally:
+            print(format_trace(story.world, None if request.session.testscollected == 1 else 20))
 
 
 def test_library(request, executors, seed):
@@ -32,3 +35,7 @@ def test_apply(request, executors, seed):
 
 def test_script(request, executors, seed):
     simulate(request, executors["script"], seed)
+
+
+def test_json_commands(request, executors, seed):
+    simulate(request, executors["json"], seed)

@@ -77,13 +77,6 @@ class ServerChecks(ScenarioCase):
         self.start(HARDENED, UPGRADE_BOOKIES, Event(events.reapply, "Pod/bk-bookie-4"), Event(crash("bk-bookie-0"), "bk-bookie template", writes=2))
         self.finish()
 
-    def test_job_finds_under_replicated_ledgers_without_the_permission_to_query(self):
-        self.start(HARDENED, UPGRADE_BOOKIES)
-        self.cluster.forbids_queries, bookkeeper = True, self.cluster.bookkeeper
-        bookkeeper.volumes["lost-0@1"], bookkeeper.missing_since["lost-0@1"] = {}, -1000
-        bookkeeper.ledgers.add(frozenset(["lost-0@1"]))
-        self.assert_stops_only([], "Job/bk-bookie-copies")
-
     def test_members_that_were_added_and_stopped_leave_before_a_rollout(self):
         def add_and_stop(world, _):
             for count in (5, 3):
@@ -117,10 +110,10 @@ class ServerChecks(ScenarioCase):
         self.finish()
         self.assertEqual(self.cluster.completed_jobs.count("bk-bookie-4-drain"), 2)
 
-    def test_next_component_waits_for_a_new_member(self):
+    def test_plan_is_not_done_while_a_new_member_is_missing(self):
         self.start(HARDENED, scale(ZK, 5) + UPGRADE_BOOKIES)
         self.cluster.rejected_pods.add("zk-4")
-        self.assertEqual((self.driver.run(self.world).state, self.writes("bk-bookie")), ("blocked", []))
+        self.assert_blocked("zk|4 of 5")
 
     def test_recovery_waits_for_the_new_bookie(self):
         self.start(HARDENED, replace("bk-bookie-1"))

@@ -75,6 +75,7 @@ class World:
         self.own_rollouts = {}  # The revision of each StatefulSet whose rolling update the executor has started.
         self.has_paused_writes = False  # A step has stopped writes because the cluster has no spare server.
         self.deleted_claims = None  # The pod whose PVCs someone has deleted.
+        self.accepted_pods = set()  # The pods that were down when the user accepted missing-pods.
         self.start_reading()
         cluster.log = lambda line: self.log(f"  {line}")
         cluster.before_update = lambda workload, pod: safety.check_update(self, workload, pod)

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LATEST = "51a3a2b1"
+LATEST = "7c1c3eb2"
 
 
 def released_build(commit=LATEST):

@@ -28,7 +28,7 @@ class Options(TypedDict, total=False):
     old_settings: Optional[Sequence[str]]  #: Override a field of the previous input. The syntax is KIND[/NAME].path=value.
     claims: Optional[bool]  #: Also return the names, storage locations, ZooKeeper paths and addresses that each cluster needs exclusively.
     summary: Optional[bool]  #: Return the CPU, memory, nodes and storage that the deployment requires, instead of the manifests.
-    accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan stop a pod while others are not ready.
+    accept: Optional[Sequence[str]]  #: Acknowledge one data-loss finding and continue. The finding prints the value to pass. The value missing-pods lets a plan continue while pods or servers are down.
     restart: Optional[Sequence[str]]  #: Restart the pods of a component one at a time, with the same checks as an upgrade. One of zookeeper, bookie, segment-store or controller. Append /NAME to restart only the pods of that custom resource.
     replace: Optional[Sequence[str]]  #: Replace a bookie or a ZooKeeper member that has lost its volume or its node. This deletes the PersistentVolumeClaims of the pod.
     now: Optional[str]  #: Current time in UTC, such as 2026-01-02T03:04:05Z. It is used for timeouts and for the lastTransitionTime of conditions.
@@ -429,9 +429,11 @@ class Preconditions(Record):
     owned: Optional[bool]  #: Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop.
     unbound: Optional[bool]  #: Stop if the PVC of the action has spec.volumeName, because it can then contain data.
     held: Optional[bool]  #: Stop unless the StatefulSet of the action has the update strategy OnDelete.
-    intactClaims: Optional[bool]  #: Stop instead of deleting a pod that has a bound PVC with a deletionTimestamp.
+    intactClaims: Optional[bool]  #: Stop instead of stopping a pod that has a bound PVC with a deletionTimestamp. For a workload, this applies to all its pods.
     healthyServers: Optional[bool]  #: Before a ready pod stops, wait until the other servers of its component serve and no ledger is under-replicated (day-two.md).
     ensembleSize: Optional[int]  #: Before a writable bookie stops, wait until this many other bookies, or all of them, are writable.
+    readyCopies: Optional[int]  #: Before a pod with ephemeral data stops, wait until this many other pods of its StatefulSet are ready. This also applies with missing-pods.
+    neededServers: Optional[list[NeededServers]]  #: Before a pod that can be serving stops, wait for the servers that it needs to start again.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.
     dryRun: Optional[dict[str, Any]]  #: Stop unless the API server accepts this manifest in a server-side apply with dryRun=All. Never store it.
     unfinishedUpgrade: Optional[UnfinishedUpgrade]  #: Stop the rollback if all pods of the workload run this image and are ready.
@@ -456,6 +458,12 @@ class DrainedPod(Record):
 
     pod: str
     job: str
+
+
+class NeededServers(Record):
+    namespace: Optional[str]
+    statefulSets: list[str]
+    readyReplicas: int  #: The minimum sum of status.readyReplicas of the StatefulSets.
 
 
 class UnfinishedUpgrade(Record):

@@ -77,13 +77,15 @@ void Hook::accept_restarts(const Value& plan) {
 }
 
 void Hook::record(Progress progress, const Value& plan) {
+  has_replaced_ = has_replaced_ || progress >= Progress::replaced;
+  const bool has_ended = progress == Progress::done || progress == Progress::stopped;
   Value handled;
   Value accepted;
   for (std::size_t i = 0; i < resources_.size(); ++i) {
     const Value& resource = resources_[i];
     const std::string title = reconcile::resource_title(resource);
-    handled.set(title, reconcile::handled_requests(resource, reconcile::written_requests(resource), true, progress >= Progress::replaced));
-    accepted.set(title, acknowledgments_[i].record(at(plan, "accepted"), progress == Progress::done));
+    handled.set(title, reconcile::handled_requests(resource, reconcile::written_requests(resource), true, has_replaced_));
+    accepted.set(title, acknowledgments_[i].record(at(plan, "accepted"), progress == Progress::done, has_ended));
   }
   const Value metadata = Value::map({{"name", state_.name}, {"labels", Value::map({{"app.kubernetes.io/name", kHookName}})}});
   const Value data = Value::map({{"accepted", compact_json(accepted)}, {"handled", compact_json(handled)}});

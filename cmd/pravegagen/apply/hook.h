@@ -27,11 +27,13 @@ class Hook {
   // Stores the restarts of the plan in the workloads, where every later plan finds them, and then records them as handled.
   void accept_restarts(const pvg::Value& plan);
   // `replaced` means that the plan has no replacement left.
-  enum class Progress : std::uint8_t { started, replaced, done };
+  // `stopped` uses up missing-pods, because each retry of the sync could otherwise stop one more pod.
+  enum class Progress : std::uint8_t { started, stopped, replaced, done };
   void record(Progress progress, const pvg::Value& plan);
 
  private:
   Session& session_;
+  bool has_replaced_ = false;
   pvg::ObjectRef state_;
   std::vector<pvg::Value> resources_;                             // Each has its handled requests in its status.
   std::vector<pvg::reconcile::Acknowledgments> acknowledgments_;  // One entry for each resource.

@@ -27,6 +27,7 @@
 #include "printers/stage_text.h"
 #include "text/printable.h"
 #include "text/trim.h"
+#include "execution/pod_stop.h"
 
 namespace cli {
 
@@ -117,13 +118,25 @@ void reject_operator_cluster(std::string_view origin) {
 }
 
 pvg::execution::Policy policy_for(const Request& request, bool is_hook) {
-  const char* variable = std::getenv("MISSING_PODS");
   pvg::execution::Policy policy;
-  policy.accepts_missing_pods = (variable != nullptr && std::string_view(variable) == "accepted") ||
-                                std::ranges::count(request.options.accepted, pvg::kAcceptMissingPods) > 0;
-  // Argo CD sees a revert only when it retries the hook. A retry could delete the new volumes of a replaced pod that starts slowly.
-  if (is_hook && request.options.replace.empty()) policy.stall_seconds = std::int64_t{3} * 60;
+  policy.accepts_missing_pods = std::ranges::count(request.options.accepted, pvg::kAcceptMissingPods) > 0;
+  // Argo CD sees a revert only when it retries the hook. A retry could delete the new volumes of a replaced pod that starts slowly,
+  // and with missing-pods, it would not wait for the pod that was stopped last.
+  if (is_hook && request.options.replace.empty() && !policy.accepts_missing_pods) policy.stall_seconds = std::int64_t{3} * 60;
   return policy;
+}
+
+// A user must know before the confirmation that a plan runs without some of its checks.
+void print_readiness_notices(Session& session, const Value& plan) {
+  const pvg::execution::Execution execution = execution_of(plan);
+  Transport cluster(session);
+  std::vector<std::string> asked;
+  for (const pvg::execution::Task& task : execution.tasks()) {
+    const std::string key = pvg::concat({task.action.object.namespace_, "/", task.stage.text_at("component")});
+    if (!task.action.preconditions.asks_servers || std::ranges::count(asked, key) > 0) continue;
+    asked.push_back(key);
+    if (const std::string notice = readiness_notice(task.action, cluster); !notice.empty()) print_note("warning: " + pvg::masked_message(notice));
+  }
 }
 
 int check_replacements(Session& session, const Value& plan) {
@@ -155,7 +168,7 @@ void write_records(Session& session, const Value& plan) {
 using Replan = std::function<Value()>;
 
 int run_confirmed(Session& session, const Value& plan, const Inputs& live, const pvg::execution::Policy& policy, const Replan& replan,
-                  const std::function<void()>& after_replacement) {
+                  const PlanEvents& events) {
   if (at(plan, "stages").empty()) {
     write_records(session, plan);
     return kSuccess;
@@ -163,7 +176,7 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
   pvg::execution::KnownContent known;
   for (const std::string& text : live.texts) known.record(parse_json(text));
   catch_signals();
-  run_stages(session, plan, policy, known, after_replacement);
+  run_stages(session, plan, policy, known, events);
   // Only waits follow the confirmed plan. Any other remaining work needs a new confirmation.
   while (replan) {
     Transport cluster(session);
@@ -179,13 +192,14 @@ int run_confirmed(Session& session, const Value& plan, const Inputs& live, const
                                       " in the meantime\nTo continue, run the same command again.");
     }
     const pvg::Stages waits = waits_for_failed_pods(execution_of(rest).tasks(), cluster);
-    if (waits.stages.empty()) {
+    if (waits.stages.empty() || policy.accepts_missing_pods) {
       write_records(session, rest);
       break;
     }
     run_stages(session, stages_value(waits), {.stall_seconds = policy.stall_seconds}, known);
   }
   print_messages("All stages are complete.\n");
+  if (policy.accepts_missing_pods) print_note("with missing-pods, some pods can still be down; run 'pravegagen status' to check them");
   return kSuccess;
 }
 
@@ -246,12 +260,13 @@ int plan_and_run_inputs(const Arguments& arguments, bool teardown, Session& sess
       request.options.restart.clear();
       continue;
     }
+    const pvg::execution::Policy policy = policy_for(request, hook.has_value());
     const auto run = [&] {
-      const auto after_replacement = [&] {
-        if (hook && !request.options.replace.empty()) hook->record(Hook::Progress::replaced, plan);
-      };
+      PlanEvents events;
+      if (hook && !request.options.replace.empty()) events.after_replacement = [&] { hook->record(Hook::Progress::replaced, plan); };
+      if (hook && policy.accepts_missing_pods) events.on_broken_pod = [&] { hook->record(Hook::Progress::stopped, plan); };
       if (hook && !at(plan, "accepted").empty()) hook->record(Hook::Progress::started, plan);
-      const int code = run_confirmed(session, plan, live, policy_for(request, hook.has_value()), replan, after_replacement);
+      const int code = run_confirmed(session, plan, live, policy, replan, events);
       if (hook) hook->record(Hook::Progress::done, plan);
       return code;
     };
@@ -262,6 +277,7 @@ int plan_and_run_inputs(const Arguments& arguments, bool teardown, Session& sess
       print_diagnostics(planned, arguments);
     }
     if (const Failure failure = write_all(STDOUT_FILENO, plan_outline(plan, hook.has_value()), "<stdout>")) return io_failure(*failure);
+    if (!policy.accepts_missing_pods) print_readiness_notices(session, plan);
     if (arguments.has("dry-run")) return check_replacements(session, plan);
     if (!confirm_plan(plan, arguments)) return run();
     confirmed = plan;
@@ -275,6 +291,8 @@ int plan_and_run(const Arguments& arguments, Goal goal) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);
   Request request = request_of(arguments);
+  const char* variable = std::getenv("MISSING_PODS");
+  if (variable != nullptr && std::string_view(variable) == "accepted") request.options.accepted.emplace_back(pvg::kAcceptMissingPods);
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
   const auto body = [&] { return plan_and_run_inputs(arguments, goal == Goal::teardown, session, inputs, std::move(request)); };

@@ -36,6 +36,8 @@ class TaskRunner {
       Execution attempt = plan;
       const auto now = std::chrono::duration_cast<std::chrono::seconds>(Session::Clock::now().time_since_epoch());
       const Outcome outcome = attempt.advance(transport_, policy_, now.count());
+      if (outcome.verdict != Verdict::wait && outcome.verdict != Verdict::stalled) obstacle_.clear();
+      has_way_out_ = outcome.awaits_missing_pod;
       switch (outcome.verdict) {
         case Verdict::finished: break;
         case Verdict::write:
@@ -43,8 +45,8 @@ class TaskRunner {
           break;
         case Verdict::wait: pause(action, outcome); break;
         case Verdict::stalled:
-          throw Stopped(kDifferences, pvg::concat({"no progress for ", duration_text(std::chrono::seconds(outcome.idle_seconds)), ": ",
-                                                   outcome.detail, "; run 'pravegagen status' to find the cause"}));
+          if (detail_ != outcome.detail) obstacle_ = outcome.detail;
+          throw Stopped(kDifferences, "no progress for " + duration_text(std::chrono::seconds(outcome.idle_seconds)));
         case Verdict::failed:
           session_.display().print_output(
               session_.attempt(action.object.namespace_, {"logs", kubectl_argument(action.object), "--tail=20"}).output);
@@ -56,17 +58,25 @@ class TaskRunner {
     }
   }
 
+  // Describes the wait that a timeout or a signal has ended, and how to continue.
+  [[nodiscard]] std::string advice() const {
+    if (obstacle_.empty()) return "To continue, run the same command again.";
+    const std::string cause = "The plan was waiting: " + pvg::masked_message(obstacle_) + "\nRun 'pravegagen status' to find the cause. ";
+    return cause + (has_way_out_ ? "To continue without fixing it, run the same command with --accept=missing-pods."
+                                 : "To continue after you have fixed it, run the same command again.");
+  }
+
  private:
   // A write can conflict with a controller, so the executor decides again a few times.
   bool send(const Outcome& outcome) {
     constexpr int kAttempts = 8;
+    if (!outcome.detail.empty() && !std::exchange(has_warned_, true)) session_.display().print_output(outcome.detail + "\n");
     Session::Reply reply = transport_.send(outcome.writes);
     if (reply.failure && ++failures_ < kAttempts) {
       session_.sleep(failures_ * std::chrono::milliseconds(200));
       return false;
     }
     session_.display().print_output(reply.errors);
-    if (!outcome.detail.empty() && !std::exchange(has_warned_, true)) session_.display().print_output(outcome.detail + "\n");
     if (reply.failure) throw Stopped(kCannotReadOrWrite, *reply.failure);
     failures_ = 0;
     const pvg::Value stored = parse_json(std::move(reply.output));
@@ -80,16 +90,18 @@ class TaskRunner {
     constexpr std::chrono::seconds kLongestPause(5);
     constexpr std::chrono::seconds kDiagnosisDelay(15);
     constexpr std::chrono::seconds kRejectionLimit(60);
+    constexpr std::chrono::seconds kAdviceDelay(90);  // A healthy pod needs up to this long to start.
     const Session::Clock::time_point now = Session::Clock::now();
     if (std::exchange(detail_, outcome.detail) != outcome.detail) changed_at_ = now;
     const auto events = [&](const std::string& selector) { return transport_.events(action.object.namespace_, selector); };
     pvg::execution::Obstacle obstacle;
     if (now - changed_at_ >= kDiagnosisDelay && !outcome.is_working) obstacle = find_obstacle(action, transport_, events);
     if (!obstacle.needs_user) unobstructed_at_ = now;
-    if (now - unobstructed_at_ >= kRejectionLimit) throw Stopped(kBlocked, action.object.title() + " is blocked: " + obstacle.reason);
-    session_.display().set_detail(
-        pvg::concat({outcome.detail, obstacle.reason.empty() ? "" : "; ", obstacle.reason,
-                     outcome.awaits_missing_pod ? ". If this change is the fix, run again with --accept=missing-pods" : ""}));
+    obstacle_ = pvg::concat({outcome.detail, obstacle.reason.empty() ? "" : "; ", obstacle.reason});
+    if (now - unobstructed_at_ >= kRejectionLimit && outcome.optional_pod.empty())
+      throw Stopped(kBlocked, action.object.title() + " is blocked: " + obstacle.reason);
+    const bool lasts = outcome.awaits_missing_pod && now - changed_at_ >= kAdviceDelay;
+    session_.display().set_detail(obstacle_ + (lasts ? ". To continue without it, run again with --accept=missing-pods" : ""));
     session_.sleep(std::clamp<Session::Clock::duration>((now - changed_at_) / 4, kShortestPause, kLongestPause));
   }
 
@@ -101,6 +113,8 @@ class TaskRunner {
   int failures_ = 0;
   bool has_warned_ = false;
   std::string detail_;
+  std::string obstacle_;      // The current wait and its cause.
+  bool has_way_out_ = false;  // missing-pods would end it.
   Session::Clock::time_point changed_at_;
   Session::Clock::time_point unobstructed_at_;
 };
@@ -128,19 +142,20 @@ Execution execution_of(const pvg::Value& plan) {
 }
 
 void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known,
-                std::function<void()> after_replacement) {
+                PlanEvents events) {
   policy.updates_unchanged = true;
   if (session.has_timeout()) policy.stall_seconds = 0;
   pvg::execution::RevertDetector reverts;
   std::string previous;
   for (Execution execution = execution_of(plan); !execution.tasks().empty();) {
-    if (after_replacement && !execution.has_replacement()) std::exchange(after_replacement, {})();
+    if (events.after_replacement && !execution.has_replacement()) std::exchange(events.after_replacement, {})();
     const pvg::Value stage = execution.tasks().front().stage;
     const std::string position = std::to_string(integer_at(stage, {"number"})) + " of " + std::to_string(items(at(plan, "stages")).size());
     if (std::exchange(previous, position) != position) session.display().begin_stage("Stage " + position + ": " + stage_heading(stage));
     session.display().begin_step(execution.tasks().front().action.what);
+    TaskRunner runner(session, policy, known, reverts);
     const auto run_task = [&] {
-      TaskRunner(session, policy, known, reverts).run(execution);
+      runner.run(execution);
       return kSuccess;
     };
     const auto name_stage = [&](const std::exception& problem) -> std::optional<int> {
@@ -149,8 +164,9 @@ void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy
       session.display().end_step(false);
       // The WebAssembly build stores the new exception in place of the old one.
       const ExitCode code = stop->code();
-      const std::string message = "stopped in stage " + position + ": " + stop->what() + "\nTo continue, run the same command again." +
+      const std::string message = "stopped in stage " + position + ": " + stop->what() + "\n" + runner.advice() +
                                   (at(stage, "rollback").empty() ? "" : " To roll back this stage, first revert its change in the input.");
+      if (events.on_broken_pod && execution.awaits_stopped_pod() && !has_caught_signal()) events.on_broken_pod();
       throw Stopped(code, message);
     };
     static_cast<void>(exit_code_of(run_task, name_stage));

@@ -16,9 +16,14 @@ namespace cli {
 
 [[nodiscard]] pvg::execution::Execution execution_of(const pvg::Value& plan);
 
-// Records the written objects in `known`. `after_replacement` is called before the first step that follows all replacements. Throws
-// Stopped.
+// The Argo CD hook records these events.
+struct PlanEvents {
+  std::function<void()> after_replacement = {};  // It is called before the first step that follows all replacements.
+  std::function<void()> on_broken_pod = {};      // It is called if the plan gives up on a pod that it has stopped itself.
+};
+
+// Records the written objects in `known`. Throws Stopped.
 void run_stages(Session& session, const pvg::Value& plan, pvg::execution::Policy policy, pvg::execution::KnownContent& known,
-                std::function<void()> after_replacement = {});
+                PlanEvents events = {});
 
 }  // namespace cli

@@ -7,7 +7,6 @@
 #include "catalog/secrets.h"
 #include "cli/messages.h"
 #include "cli/options.h"
-#include "io/data_health.h"
 #include "io/platform.h"
 #include "value/reader.h"
 
@@ -17,6 +16,7 @@ namespace {
 
 // A broken connection can make kubectl hang. Its own --request-timeout is not used, because that flag disables in-cluster configuration.
 constexpr std::chrono::seconds kCallLimit(90);
+constexpr std::chrono::seconds kQueryLimit(20);  // kubectl hangs if the node of the pod is lost.
 constexpr std::chrono::seconds kProbeLimit(15);
 constexpr std::chrono::minutes kReconnectLimit(2);
 

@@ -11,6 +11,7 @@
 #include "io/kubectl.h"
 #include "status/server_report.h"
 #include "value/json_writer.h"
+#include "io/platform.h"
 
 namespace cli {
 
@@ -20,29 +21,43 @@ namespace {
 constexpr const char* kQuerySegmentStore = R"(echo "WAIT_FOR=$WAIT_FOR"
 printf '%s\n' $JAVA_TOOL_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
 
-pvg::health::Reply run_query(const Connection& connection, const std::string& namespace_, std::vector<std::string> words,
-                             const pvg::health::Query& query) {
-  std::string output;
-  std::string errors;
-  const Failure failure = connection.run(namespace_, {std::move(words),
-                                                      [&](std::string_view bytes) { output += bytes; },
-                                                      [&](std::string_view bytes) { errors += bytes; },
-                                                      {},
-                                                      std::chrono::steady_clock::now() + kQueryLimit});
-  return query_reply(query, failure, std::move(output), errors);
-}
+// kubectl hangs if the node of the pod is lost. The clusters are queried in parallel, so these limits bound the whole command.
+constexpr std::chrono::seconds kTimePerCall(8);
+constexpr int kTimeoutsPerCluster = 3;
 
-// A failure is ignored, because these answers only add detail to a finding.
-std::string read_detail(const Connection& connection, const std::string& namespace_, std::vector<std::string> words) {
-  const pvg::health::Query unfiltered{{}, {}, words};
-  return run_query(connection, namespace_, std::move(words), unfiltered).output;
-}
+// Runs the calls for one cluster, and gives up on it after too many timeouts.
+class LimitedCalls {
+ public:
+  LimitedCalls(const Connection& connection, std::string namespace_) : connection_(connection), namespace_(std::move(namespace_)) {}
+
+  struct Result {
+    Failure failure;
+    std::string output = {};
+    std::string errors = {};
+  };
+
+  Result run(std::vector<std::string> words) {
+    if (timeouts_ >= kTimeoutsPerCluster) return {kKubectlFailed, {}, "skipped, because several other pods have not responded"};
+    Result out;
+    out.failure = connection_.run(namespace_, {.words = std::move(words),
+                                               .take_output = [&](std::string_view bytes) { out.output += bytes; },
+                                               .take_errors = [&](std::string_view bytes) { out.errors += bytes; },
+                                               .deadline = std::chrono::steady_clock::now() + kTimePerCall});
+    if (out.failure == kKubectlTimedOut) ++timeouts_;
+    return out;
+  }
+
+ private:
+  const Connection& connection_;
+  std::string namespace_;
+  int timeouts_ = 0;
+};
 
 // Collects a document of the kind ServerHealth for each pod that can explain a problem. status/server_report.h reads them.
 class ServerReports {
  public:
   ServerReports(const Connection& connection, const nlohmann::json& cluster)
-      : connection_(connection), members_(cluster.at("status").at("members")), namespace_(cluster.at("namespace")) {}
+      : calls_(connection, cluster.at("namespace")), members_(cluster.at("status").at("members")), namespace_(cluster.at("namespace")) {}
 
   void add_crash_logs(const std::string& container) {
     for (const std::string pod : members_.at("unready")) {
@@ -51,14 +66,23 @@ class ServerReports {
     }
   }
 
-  // Returns the states of the ready pods whose name does not have the prefix.
-  [[nodiscard]] pvg::health::Health ask(pvg::Component component, const std::string& other_prefix) const {
+  // The log of a segment store also explains why its pod is not ready.
+  [[nodiscard]] std::vector<std::string> queried_pods(pvg::Component component, const std::string& controllers) const {
+    std::vector<std::string> out;
+    for (const std::string pod : members_.at("ready")) out.push_back(pod);
+    if (component != pvg::Component::segment_store) return out;
+    for (const std::string pod : members_.at("unready")) out.push_back(pod);
+    std::erase_if(out, [&](const std::string& pod) { return pod.starts_with(controllers); });
+    return out;
+  }
+
+  [[nodiscard]] pvg::health::Health ask(pvg::Component component, const std::vector<std::string>& pods) {
     std::vector<pvg::health::Server> servers;
-    for (const std::string pod : members_.at("ready")) {
-      if (!pod.starts_with(other_prefix)) servers.push_back({pod});
-    }
-    return ask_servers(component, std::move(servers),
-                       [&](const pvg::health::Query& query) { return run_query(connection_, namespace_, query_words(query), query); });
+    for (const std::string& pod : pods) servers.push_back({pod});
+    return ask_servers(component, std::move(servers), [&](const pvg::health::Query& query) {
+      LimitedCalls::Result result = calls_.run(query_words(query));
+      return query_reply(query, result.failure, std::move(result.output), result.errors);
+    });
   }
 
   void add_read_only_bookies(const pvg::health::Health& health) {
@@ -67,17 +91,11 @@ class ServerReports {
     }
   }
 
-  void add_segment_stores(const std::string& other_prefix, const std::string& readiness) {
+  // All segment stores have the same settings and the same long-term storage.
+  void add_segment_store(const std::string& pod) {
     const std::string container = "pravega-segmentstore";
-    for (const std::string pod : members_.at(readiness)) {
-      if (pod.starts_with(other_prefix)) continue;
-      if (reports_.empty()) {
-        add_disk_usage(pod, container);
-        read(pod, "settings", {"exec", pod, "-c", container, "--", "sh", "-c", kQuerySegmentStore});
-      }
-      const pvg::health::Query log{pod, container};
-      if (readiness == "unready") report(pod)["log"] = run_query(connection_, namespace_, query_words(log), log).output;
-    }
+    add_disk_usage(pod, container);
+    read(pod, "settings", {"exec", pod, "-c", container, "--", "sh", "-c", kQuerySegmentStore});
   }
 
   [[nodiscard]] const std::map<std::string, nlohmann::json>& by_pod() const { return reports_; }
@@ -91,43 +109,55 @@ class ServerReports {
     return reports_.emplace(pod, empty).first->second;
   }
 
-  void read(const std::string& pod, const char* key, std::vector<std::string> words) {
-    report(pod)[key] = read_detail(connection_, namespace_, std::move(words));
-  }
+  // A failure is ignored, because these answers only add detail to a finding.
+  void read(const std::string& pod, const char* key, std::vector<std::string> words) { report(pod)[key] = calls_.run(std::move(words)).output; }
 
   void add_disk_usage(const std::string& pod, const std::string& container) {
-    std::string table;
-    const Failure failure = connection_.run(namespace_, {{"exec", pod, "-c", container, "--", "df", "-Pa"},
-                                                         [&](std::string_view bytes) { table += bytes; },
-                                                         [](std::string_view /*ignored*/) {},
-                                                         {},
-                                                         std::chrono::steady_clock::now() + kQueryLimit});
-    report(pod)["diskUsage"] = table;
+    const LimitedCalls::Result table = calls_.run({"exec", pod, "-c", container, "--", "df", "-Pa"});
+    report(pod)["diskUsage"] = table.output;
     // With a hard NFS mount, `df` waits until the server responds.
-    if (failure == kKubectlTimedOut) report(pod)["diskTimeout"] = true;
+    if (table.failure == kKubectlTimedOut) report(pod)["diskTimeout"] = true;
   }
 
-  const Connection& connection_;
+  LimitedCalls calls_;
   const nlohmann::json& members_;
   std::string namespace_;
   std::map<std::string, nlohmann::json> reports_;
 };
 
+// Returns the documents that describe the servers of one cluster.
+std::vector<std::string> server_documents(const Connection& connection, const nlohmann::json& cluster) {
+  ServerReports reports(connection, cluster);
+  const pvg::ClusterName name{cluster.at("kind"), cluster.at("namespace"), cluster.at("name")};
+  const pvg::Component component = pvg::queried_component(name);
+  const std::vector<std::string> pods = reports.queried_pods(component, name.name + "-pravega-controller-");
+  const pvg::health::Health health = reports.ask(component, pods);
+  if (component != pvg::Component::segment_store) {
+    reports.add_crash_logs(component == pvg::Component::bookie ? "bookie" : "zookeeper");
+    reports.add_read_only_bookies(health);
+  } else if (!pods.empty()) {
+    reports.add_segment_store(pods.front());
+  }
+  std::vector<std::string> out;
+  for (const pvg::Value& document : health_documents(name, health)) out.push_back(compact_json(document));
+  for (const auto& [pod, report] : reports.by_pod()) out.push_back(report.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  return out;
+}
+
 }  // namespace
 
 std::vector<std::string> query_words(const pvg::health::Query& query) {
   std::vector<std::string> words = {query.command.empty() ? "logs" : "exec", query.pod, "-c", std::string(query.container)};
-  words.push_back(query.command.empty() ? "--since=" + std::to_string(pvg::health::kLogSeconds) + "s" : "--");
+  words.push_back(query.command.empty() ? "--since=" + std::to_string(query.since_seconds) + "s" : "--");
   words.insert(words.end(), query.command.begin(), query.command.end());
   return words;
 }
 
 pvg::health::Reply query_reply(const pvg::health::Query& query, const Failure& failure, std::string output, std::string_view errors) {
-  if (!failure) return {query.command.empty() ? pvg::health::relevant_lines(output) : std::move(output)};
+  if (!failure) return {query.command.empty() ? pvg::health::relevant_lines(output, query) : std::move(output)};
   const std::string_view first = errors.substr(0, errors.find('\n'));
-  return {std::move(output), *failure == kKubectlTimedOut ? "no response after 20 seconds"
-                             : first.empty()              ? "kubectl failed"
-                                                          : std::string(first)};
+  const std::string_view error = *failure == kKubectlTimedOut ? "no response in time" : first.empty() ? "kubectl failed" : first;
+  return {.output = std::move(output), .error = std::string(error), .is_unavailable = pvg::health::is_denial(errors)};
 }
 
 void read_data_health(const Connection& connection, std::string_view status, const ReadStream& read) {
@@ -148,27 +178,22 @@ void read_data_health(const Connection& connection, std::string_view status, con
         event_queries.emplace(namespace_, "involvedObject.kind=Pod,type=Warning");
       if (reason == "Scaling" || reason == "Running") event_queries.emplace(namespace_, "reason=FailedCreate");
     }
-    const auto read_json = [&](const nlohmann::json& document) {
-      read_all("servers", document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-    };
-    ServerReports reports(connection, cluster);
-    const pvg::ClusterName name{cluster.at("kind"), cluster.at("namespace"), cluster.at("name")};
-    const std::string controllers = name.name + "-pravega-controller-";
-    const pvg::Component component = pvg::queried_component(name);
-    const pvg::health::Health health = reports.ask(component, controllers);
-    for (const pvg::Value& document : health_documents(name, health)) read_all("servers", compact_json(document));
-    if (component == pvg::Component::segment_store) {
-      for (const char* readiness : {"ready", "unready"}) reports.add_segment_stores(controllers, readiness);
-    } else {
-      reports.add_crash_logs(component == pvg::Component::bookie ? "bookie" : "zookeeper");
-      reports.add_read_only_bookies(health);
-    }
-    for (const auto& entry : reports.by_pod()) read_json(entry.second);
   }
-  for (const auto& [namespace_, selector] : event_queries) {
-    const std::vector<std::string> words = {"get", "events", "--field-selector=" + selector, "-o", "json"};
-    const pvg::health::Reply events = run_query(connection, namespace_, words, {{}, {}, words});
-    if (events.error.empty()) read_all("events", events.output);
+  constexpr std::size_t kMostThreads = 12;
+  const nlohmann::json& list = clusters.at("clusters");
+  const std::vector<std::pair<std::string, std::string>> selectors(event_queries.begin(), event_queries.end());
+  std::vector<std::vector<std::string>> documents(list.size() + selectors.size());
+  for_each_number(documents.size(), kMostThreads, [&](std::size_t i) {
+    if (i < list.size()) {
+      documents[i] = server_documents(connection, list[i]);
+      return;
+    }
+    const auto& [namespace_, selector] = selectors[i - list.size()];
+    const LimitedCalls::Result events = LimitedCalls(connection, namespace_).run({"get", "events", "--field-selector=" + selector, "-o", "json"});
+    if (!events.failure) documents[i] = {events.output};
+  });
+  for (std::size_t i = 0; i < documents.size(); ++i) {
+    for (const std::string& document : documents[i]) read_all(i < list.size() ? "servers" : "events", document);
   }
 }
 

@@ -2,7 +2,6 @@
 // that explain a missing volume or pod.
 #pragma once
 
-#include <chrono>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -12,9 +11,6 @@
 #include "io/connection.h"
 
 namespace cli {
-
-// kubectl hangs if the node of the pod is lost.
-inline constexpr std::chrono::seconds kQueryLimit(20);
 
 // These functions convert a query to the arguments of kubectl, and its result to a reply.
 [[nodiscard]] std::vector<std::string> query_words(const pvg::health::Query& query);

@@ -12,6 +12,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <utility>
+#include <mutex>
 
 extern char** environ;  // POSIX does not require any header to declare it.
 
@@ -28,6 +29,9 @@ void close_pipe_end(pollfd& end) {
 }
 
 Failure start_kubectl(KubectlCall& call, KubectlPipes& pipes, pid_t& process) {
+  // A process that another thread starts meanwhile would inherit the pipes, and keep them open.
+  static std::mutex mutex;
+  const std::lock_guard<std::mutex> lock(mutex);
   call.words.insert(call.words.begin(), "kubectl");
   std::vector<char*> arguments;
   for (std::string& word : call.words) arguments.push_back(word.data());

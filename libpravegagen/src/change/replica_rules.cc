@@ -95,7 +95,7 @@ void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison&
        "replicas",
        concat({"scaling ", join(changes, " and "), " removes ", scaled_away == 1 ? "a bookie" : std::to_string(scaled_away) + " bookies",
                " without decommissioning", effect}),
-       "run `pravegagen plan` or `apply`, which decommissions one bookie at a time and waits until no ledger is under-replicated",
+       "run `pravegagen plan` or `apply`, which decommissions one bookie at a time and copies its ledgers first",
        {"spec", "replicas"}});
 }
 

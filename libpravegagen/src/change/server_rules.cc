@@ -188,6 +188,18 @@ class ServerRules {
     }
   }
 
+  // A member reads its snapshots and transaction logs under the same limit as requests.
+  void check_buffer_limit() {
+    constexpr std::string_view kLimit = "jute.maxbuffer";
+    const std::int64_t before = old_.integer(kLimit);
+    if (new_.integer(kLimit) >= before || !new_.unread.empty()) return;
+    report({Verdict::uncertain, Code::lower_limit, std::string(kLimit),
+            concat({"jute.maxbuffer falls from ", std::to_string(before), " to ", std::to_string(new_.integer(kLimit)),
+                    ", so a member cannot start if its data files contain a larger znode, even a deleted one"}),
+            "keep -Djute.maxbuffer=" + std::to_string(before) + " in SERVER_JVMFLAGS, unless no znode has ever exceeded the new limit",
+            FieldPath{"spec", "pod", "env"}});
+  }
+
   void check_tls_removal() {
     if (!old_.tls || new_.tls) return;
     report({Verdict::prefers_plan, Code::tls_step, "removal",
@@ -348,6 +360,7 @@ void check_server(const Server& before, const Server& after, bool is_in_place, C
   if (component == Component::zookeeper || component == Component::bookie) rules.check_tls_removal();
   if (component == Component::zookeeper) {
     rules.check_quorum_tls();
+    rules.check_buffer_limit();
     rules.check_member_addresses();
   } else {
     rules.check_ensemble();

@@ -27,11 +27,11 @@ void read_record(StoredData& data) {
   }
 }
 
+}  // namespace
+
 bool has_numbered_name(const ComparedObject& object, std::string_view stem) {
   return object.name.starts_with(stem) && object.name.rfind('-') == stem.size() && ordinal_of(object.name) >= 0;
 }
-
-}  // namespace
 
 std::string_view StoredData::annotation() const {
   if (config.product != Product::pravega) return kOwnRecord;

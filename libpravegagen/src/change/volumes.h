@@ -55,6 +55,8 @@ class Volumes {
 [[nodiscard]] std::string ledgers_annotation(const effective::ServerConfig& server);
 // Returns the record of a live workload from the PVC with the lowest ordinal, or null.
 [[nodiscard]] Value find_record(const ComparedObject& workload, const std::vector<ComparedObject>& live);
+// Whether the object is named "STEM-ORDINAL".
+[[nodiscard]] bool has_numbered_name(const ComparedObject& object, std::string_view stem);
 [[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
 // Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
 [[nodiscard]] bool is_blank_claim(const ComparedObject& claim);

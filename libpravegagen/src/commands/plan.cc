@@ -43,10 +43,6 @@ namespace {
 // Nobody reads a script before it runs, so half a plan is none.
 bool is_executed(OutputFormat format) { return format == OutputFormat::script || format == OutputFormat::workflow; }
 
-std::string accepted_note(const std::string& object, const std::string& message) {
-  return "You acknowledged this data loss with --accept: " + object + ": " + message + ".";
-}
-
 // Programs can rely on the object that a blocker names. In a live plan, and for findings about the pods' volumes, that is the workload.
 std::string blocked_object(const change::Finding& finding, OldState old) {
   const bool is_about_pods = finding.code == Code::left_files || finding.code == Code::fewer_bookies || finding.subject == "directories";
@@ -299,6 +295,10 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   input.restart = options.restart;
   input.replace = options.replace;
   input.accepted = options.accepted;
+  for (const change::Finding& finding : plan.findings) {
+    const bool moves_data = finding.code == Code::moved_storage || finding.subject == "layout" || finding.subject == "ledger path";
+    if (moves_data && finding.verdict == change::Verdict::data_loss) input.moved_storage.push_back(finding.cluster);
+  }
   input.before = std::move(state.before);
   input.after = std::move(state.after);
   input.differences = std::move(plan.differences);

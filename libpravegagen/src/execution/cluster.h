@@ -56,12 +56,13 @@ enum class Verdict : std::uint8_t {
 
 struct Outcome {
   Verdict verdict = Verdict::finished;
-  std::string detail = {};          // The reason for the verdict. A write has one only if a check was impossible.
+  std::string detail = {};          // The reason for the verdict. A write has one only if readiness has replaced a query.
   std::vector<Write> writes = {};   // A write may be sent only if the previous ones have succeeded.
   bool repeats = false;             // The action is not complete after its writes.
   bool is_working = false;          // The awaited Job has a running pod.
   bool awaits_missing_pod = false;  // Policy::accepts_missing_pods would end this wait.
   bool awaits_server = false;       // All pods are ready, and only the state of their servers delays the action.
+  std::string optional_pod = {};    // With that policy, the wait for this pod ends after a short time.
   std::int64_t idle_seconds = 0;    // The time since the wait last made progress.
 };
 

@@ -1,9 +1,11 @@
 #include "execution/conditions.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "operations/live_fields.h"
 #include "text/trim.h"
+#include "resources/object_names.h"
 
 namespace pvg::execution {
 
@@ -47,11 +49,43 @@ Outcome check_rollout(const Value& workload) {
   const std::int64_t updated = integer_at(workload, {"status", "updatedReplicas"});
   const std::int64_t available = integer_at(workload, {"status", "availableReplicas"});
   const std::int64_t partition = integer_at(workload, {"spec", "updateStrategy", "rollingUpdate", "partition"});
-  if (updated < desired - partition) return wait_for_count(updated, desired, "up-to-date");
-  if (workload.text_at("kind") == "Deployment" && integer_at(workload, {"status", "replicas"}) > updated) {
-    return {Verdict::wait, "Old pods are still running"};
+  const bool is_deployment = workload.text_at("kind") == "Deployment";
+  Outcome out;
+  if (updated < desired - partition) {
+    out = wait_for_count(updated, desired, "up-to-date");
+    out.awaits_missing_pod = !is_deployment && available < desired;
+  } else if (is_deployment && integer_at(workload, {"status", "replicas"}) > updated) {
+    out = {Verdict::wait, "Old pods are still running"};
+  } else if (available < desired) {
+    out = wait_for_count(available, desired, "ready");
+    out.awaits_missing_pod = true;
   }
-  return available < desired ? wait_for_count(available, desired, "ready") : Outcome();
+  out.awaits_missing_pod = out.awaits_missing_pod && available > 0;
+  return out;
+}
+
+Outcome await_pod(const ObjectRef& name, const Value& pod, const KnownPods& known, const Policy& policy) {
+  if (is_pod_ready(pod)) return {};
+  Outcome out = wait_for(name, "is not ready");
+  if (name.name == known.stopped && !is_on_lost_node(pod)) return out;
+  if (policy.accepts_missing_pods && (is_stuck(pod) || std::ranges::count(known.ignored, name.name) > 0)) return {};
+  out.awaits_missing_pod = !policy.accepts_missing_pods;
+  if (policy.accepts_missing_pods) out.optional_pod = name.name;
+  return out;
+}
+
+Outcome check_remaining_pods(const Value& workload, const KnownPods& known, Cluster& cluster, const Policy& policy) {
+  Outcome complete = check_rollout(workload);
+  if (!std::exchange(complete.awaits_missing_pod, false)) return complete;
+  const ObjectRef name = reference_of(workload);
+  const bool is_set = name.kind == "StatefulSet";
+  const std::vector<Value> pods = is_set ? cluster.pods(name, desired_replicas(workload))
+                                         : cluster.list({"v1", "Pod", name.namespace_}, at(workload, {"spec", "selector", "matchLabels"}));
+  for (std::int64_t i = 0; i < std::ssize(pods); ++i) {
+    const Value& pod = pods[static_cast<std::size_t>(i)];
+    if (Outcome out = await_pod(is_set ? name.pod(i) : reference_of(pod), pod, known, policy); !is_met(out)) return out;
+  }
+  return std::ranges::all_of(pods, is_pod_ready) ? complete : Outcome();
 }
 
 // The planned count is never reached if another program has scaled the workload, so the current desired count ends the wait too.
@@ -98,6 +132,16 @@ Outcome check_pod_is_wanted(const ObjectRef& pod, Cluster& cluster) {
     if (name.pod(i).name == pod.name) return {};
   }
   return set.is_null() ? missing_object(name) : unexpected_count(set);
+}
+
+Outcome check_pod_is_gone(const ObjectRef& pod, Cluster& cluster, const Policy& policy) {
+  const Value live = cluster.find(pod);
+  const auto is_store = [](const Value& container) { return container.text_at("name") == names::kSegmentStoreContainer; };
+  const bool is_lost_store = is_on_lost_node(live) && std::ranges::any_of(items(at(live, {"spec", "containers"})), is_store);
+  if (live.is_null() || (is_lost_store && policy.accepts_missing_pods)) return {};
+  Outcome out = wait_for(pod, "still exists");
+  out.awaits_missing_pod = is_lost_store;
+  return out;
 }
 
 // The API server cannot enforce the conditions on pods, so those are read last.

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "execution/cluster.h"
+#include "execution/cursor.h"
 
 namespace pvg::execution {
 
@@ -17,11 +18,17 @@ namespace pvg::execution {
 // The workload's controller has seen its latest spec.
 [[nodiscard]] Outcome check_observed(const Value& workload);
 [[nodiscard]] Outcome check_rollout(const Value& workload);
+// Waits for a pod that is absent (null) or not ready. With missing-pods, the wait is short, and there is none for a pod that is stuck.
+[[nodiscard]] Outcome await_pod(const ObjectRef& name, const Value& pod, const KnownPods& known, const Policy& policy);
+// Replaces check_rollout() with missing-pods. A workload without any ready pod is still awaited, because nothing shows that it can work.
+[[nodiscard]] Outcome check_remaining_pods(const Value& workload, const KnownPods& known, Cluster& cluster, const Policy& policy);
 [[nodiscard]] Outcome check_count(const Value& workload, std::string_view field, std::string_view adjective, std::int64_t count);
 [[nodiscard]] Outcome check_job(const Value& job);
 [[nodiscard]] Outcome check_pods(const std::string& namespace_, const ReadyPods& required, Cluster& cluster, const Policy& policy);
 // The StatefulSet of an absent pod is going to create it.
 [[nodiscard]] Outcome check_pod_is_wanted(const ObjectRef& pod, Cluster& cluster);
+// A removed segment store has no data, so missing-pods ends the wait for one whose node is lost.
+[[nodiscard]] Outcome check_pod_is_gone(const ObjectRef& pod, Cluster& cluster, const Policy& policy);
 // `object` is the live object of the action.
 [[nodiscard]] Outcome check_preconditions(const Action& action, const Value& object, Cluster& cluster, const Policy& policy);
 

@@ -65,7 +65,7 @@ Stages waits_for_failed_pods(const std::vector<Task>& tasks, Cluster& cluster) {
   Stage stage;
   stage.title = "Wait for the pods that failed during the plan";
   for (const Task& task : tasks) {
-    if (!task.action.is<op::AwaitRollout>() && !task.action.is<op::ReplacePods>()) continue;
+    if (!task.action.is<op::AwaitRollout>() && !task.action.is<op::ReplacePods>() && !task.action.is<op::AwaitPods>()) continue;
     const ObjectRef& name = task.action.object;
     const Value workload = cluster.find(name);
     const ReadyPods pods{name.name, desired_replicas(workload), true};

@@ -11,11 +11,14 @@ namespace pvg::execution {
 
 Execution::Execution(const Value& saved)
     : cursor_{.next_ordinal = std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"})),
-              .has_answers = at(saved, "hasAnswers") == Value(true),
-              .restart_record = std::string(saved.text_at("restartRecord"))},
+              .restart_record = std::string(saved.text_at("restartRecord")),
+              .pods = {std::string(saved.text_at("stoppedPod"))}},
       seen_states_(items(at(saved, "seenStates"))),
       progressed_at_(integer_at(saved, {"progressedAt"})),
       worked_at_(integer_at(saved, {"workedAt"})) {
+  for (const Value& name : items(at(saved, "ignoredPods"))) {
+    if (name.is_string()) cursor_.pods.ignored.push_back(name.string());
+  }
   for (const Value& task : items(at(saved, "tasks"))) {
     if (!add(at(task, "stage"), task)) return;
   }
@@ -27,9 +30,12 @@ Value Execution::saved() const {
     list.push_back(action_value(task.action));
     list.back().set("stage", task.stage);
   }
+  Value::List ignored;
+  for (const std::string& name : cursor_.pods.ignored) ignored.emplace_back(name);
   return Value::map({{"tasks", std::move(list)},
                      {"nextOrdinal", cursor_.next_ordinal},
-                     {"hasAnswers", cursor_.has_answers},
+                     {"stoppedPod", cursor_.pods.stopped},
+                     {"ignoredPods", std::move(ignored)},
                      {"restartRecord", cursor_.restart_record},
                      {"seenStates", seen_states_},
                      {"progressedAt", progressed_at_},
@@ -48,7 +54,7 @@ bool Execution::add(const Value& stage, const Value& action) {
 
 void Execution::start(const Stages& plan) {
   tasks_.clear();
-  cursor_ = {};
+  cursor_ = {.pods = cursor_.pods};
   std::int64_t number = 0;
   for (const Stage& one : plan.stages) {
     Value stage = Value::map({{"number", ++number}, {"title", one.title}, {"component", one.component}, {"risk", risk_text(one.risk)}});
@@ -86,7 +92,7 @@ Outcome Execution::advance(Cluster& cluster, const Policy& policy, std::int64_t 
   auto end = tasks_.begin() + 1;
   while (cursor_.skips_stage && end != tasks_.end() && end->stage == tasks_.front().stage) ++end;
   tasks_.erase(tasks_.begin(), end);
-  cursor_ = {};
+  cursor_ = {.pods = cursor_.pods};
   if (tasks_.empty()) seen_states_ = {};
   return out;
 }
@@ -102,6 +108,13 @@ void Execution::limit_wait(Outcome& outcome, const Policy& policy, std::int64_t 
   if (outcome.is_working && job != nullptr && now - progressed_at_ < job->timeout_seconds) worked_at_ = now;
   const bool is_overdue = outcome.is_working && worked_at_ != now;
   outcome.idle_seconds = now - (is_overdue ? progressed_at_ : std::max(progressed_at_, worked_at_));
+  // A pod that is down can be starting, for example after its fix. A client without a clock cannot give it time.
+  constexpr std::int64_t kSecondsToStart = 120;
+  if (!outcome.optional_pod.empty() && (now == 0 || outcome.idle_seconds >= kSecondsToStart)) {
+    cursor_.pods.ignored.push_back(outcome.optional_pod);
+    progressed_at_ = now;
+    return;
+  }
   if (policy.stall_seconds > 0 && outcome.idle_seconds >= policy.stall_seconds) outcome.verdict = Verdict::stalled;
 }
 

@@ -37,6 +37,9 @@ class Execution {
   // Whether a stage of the option `replace` is not complete.
   [[nodiscard]] bool has_replacement() const;
 
+  // Whether a ready pod that this execution has stopped is still down.
+  [[nodiscard]] bool awaits_stopped_pod() const { return !cursor_.pods.stopped.empty(); }
+
   // Evaluates the current task, and removes it if it is complete once the returned writes have succeeded. `now` is in seconds.
   [[nodiscard]] Outcome advance(Cluster& cluster, const Policy& policy, std::int64_t now);
 

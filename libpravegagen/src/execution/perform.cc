@@ -14,12 +14,11 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "text/trim.h"
+#include "execution/pod_order.h"
 
 namespace pvg::execution {
 
 namespace {
-
-enum class Replacement : std::uint8_t { ascending, descending, restart };
 
 Outcome writing(Write request, bool repeats = false) {
   Outcome out{.verdict = Verdict::write, .repeats = repeats};
@@ -28,8 +27,6 @@ Outcome writing(Write request, bool repeats = false) {
 }
 
 Outcome foreign_object(const ObjectRef& object) { return {Verdict::outdated, object.title() + " belongs to another application"}; }
-
-bool is_unready(const Value& pod) { return !pod.is_null() && !is_being_deleted(pod) && !is_pod_ready(pod); }
 
 class ActionRun {
  public:
@@ -87,6 +84,7 @@ class ActionRun {
       const Value prefix = name.substr(0, name.rfind('-') + 1);
       if (!one.name_prefixes.is_null() && (ordinal_of(name) < 0 || std::ranges::count(items(one.name_prefixes), prefix) == 0)) continue;
       if (is_foreign(live)) continue;
+      if (Outcome unmet = check_claims(action_, live, cluster_); !is_met(unmet)) return unmet;
       if (!is_being_deleted(live)) return guarded(writing(deletion(live), true));
       out = wait_for(reference_of(live), "still exists");
     }
@@ -99,8 +97,8 @@ class ActionRun {
     if (!read()) return missing_object(target_);
     const std::int64_t current = desired_replicas(object_);
     if (current == one.replicas) return {};
-    if (target_.kind == "StatefulSet" && current > one.replicas && !cluster_.find(target_.pod(current)).is_null()) {
-      return wait_for(target_.pod(current), "still exists");
+    if (target_.kind == "StatefulSet" && current > one.replicas) {
+      if (Outcome unmet = check_pod_is_gone(target_.pod(current), cluster_, policy_); !is_met(unmet)) return unmet;
     }
     const std::int64_t next = std::max(current - 1, one.replicas);
     return guarded(writing(patch(Value::map({{"spec", Value::map({{"replicas", next}})}}), true), next != one.replicas));
@@ -129,7 +127,11 @@ class ActionRun {
     if (Outcome out = read_pods(); !is_met(out)) return out;
     while (cursor_.next_ordinal < std::ssize(pods_)) {
       const Value& pod = pods_[static_cast<std::size_t>(cursor_.next_ordinal++)];
-      if (is_unready(pod) && !has_latest_revision(pod, object_)) return stop_pod(action_, pod, cluster_);
+      if (is_unready(pod) && !has_latest_revision(pod, object_)) {
+        Outcome out = stop_pod(action_, pod, pods_, cluster_, policy_);
+        if (out.verdict == Verdict::wait) --cursor_.next_ordinal;
+        return out;
+      }
     }
     return {};
   }
@@ -151,7 +153,7 @@ class ActionRun {
     return {};
   }
 
-  Outcome operator()(const op::AwaitDeletion& /*one*/) { return guarded(read() ? wait_for(target_, "still exists") : Outcome()); }
+  Outcome operator()(const op::AwaitDeletion& /*one*/) { return guarded(check_pod_is_gone(target_, cluster_, policy_)); }
 
   Outcome operator()(const op::AwaitJob& /*one*/) { return read() ? guarded(check_job(object_)) : missing_object(target_); }
 
@@ -163,7 +165,10 @@ class ActionRun {
     return is_pod_ready(object_) && (observed == 0 || observed >= generation_of(object_)) ? Outcome() : wait_for(target_, "is not ready");
   }
 
-  Outcome operator()(const op::AwaitRollout& /*one*/) { return read() ? guarded(check_rollout(object_)) : missing_object(target_); }
+  Outcome operator()(const op::AwaitRollout& /*one*/) {
+    if (!read()) return missing_object(target_);
+    return guarded(policy_.accepts_missing_pods ? check_remaining_pods(object_, cursor_.pods, cluster_, policy_) : check_rollout(object_));
+  }
 
   Outcome operator()(const op::AwaitPods& one) {
     return check_pods(target_.namespace_, {target_.name, one.replicas, one.strict}, cluster_, policy_);
@@ -195,11 +200,10 @@ class ActionRun {
     return action_.preconditions.is_owned && !live.is_null() && !has_our_marks(live);
   }
 
-  Outcome check() { return is_foreign(object_) ? foreign_object(target_) : check_preconditions(action_, object_, cluster_, policy_); }
-
   Outcome guarded(Outcome intended) {
-    Outcome unmet = check();
-    if (is_met(unmet)) unmet = check_servers(action_, cursor_, cluster_, policy_);
+    Outcome unmet = is_foreign(object_) ? foreign_object(target_) : check_preconditions(action_, object_, cluster_, policy_);
+    if (is_met(unmet)) unmet = check_claims(action_, object_, cluster_);
+    if (is_met(unmet)) unmet = check_servers(action_, cluster_, policy_);
     return is_met(unmet) ? std::move(intended) : std::move(unmet);
   }
 
@@ -253,57 +257,10 @@ class ActionRun {
 
   Outcome replace_pods(Replacement kind) {
     if (Outcome out = read_pods(); !is_met(out)) return out;
+    const std::vector<std::int64_t>& counts = action_.preconditions.replicas;
+    if (!counts.empty() && std::ranges::count(counts, desired_replicas(object_)) == 0) return unexpected_count(object_);
     if (Outcome out = kind == Replacement::restart ? record_restart() : Outcome(); !is_met(out)) return out;
-    const std::vector<std::string_view> recorded = split(cursor_.restart_record, ' ');
-    // During a rolling update, the controller recreates low ordinals with the previous revision. They are then left to it.
-    const bool ascends = kind == Replacement::ascending;
-    const auto is_old = [&](const Value& pod) {
-      if ((ascends && &pod - pods_.data() < cursor_.next_ordinal) || pod.is_null() || is_being_deleted(pod)) return false;
-      return kind == Replacement::restart ? std::ranges::count(recorded, metadata_text(pod, "uid")) > 0
-                                          : !has_latest_revision(pod, object_);
-    };
-    if (!ascends) std::ranges::reverse(pods_);
-    const auto await = [&](auto pod) {
-      return wait_for(target_.pod(ascends ? pod - pods_.begin() : pods_.end() - pod - 1), "is not ready");
-    };
-
-    // An old pod that is down goes first, unless the new revision seems to be broken too. In ascending order, the pods get new PVCs, and
-    // the controller creates no pod before the lower ones have theirs.
-    // An ordered controller recreates a pod only while all lower ones are ready.
-    const bool is_ordered = at(object_, "spec").text_at("podManagementPolicy") != "Parallel";
-    const auto broken = std::ranges::find_if(pods_, [&](const Value& pod) {
-      const auto lower = pods_.begin() + (&pod - pods_.data()) + 1;
-      return is_old(pod) && is_unready(pod) && (!is_ordered || std::all_of(lower, pods_.end(), is_pod_ready));
-    });
-    const bool doubts_revision = std::ranges::any_of(pods_, [&](const Value& pod) { return !is_old(pod) && is_unready(pod); });
-    if (broken != pods_.end() && (kind == Replacement::restart || (!ascends && !doubts_revision)))
-      return stop_pod(action_, *broken, cluster_);
-
-    const auto down = std::ranges::find_if_not(pods_, is_pod_ready);
-    const bool is_available = integer_at(object_, {"status", "availableReplicas"}) >= std::ssize(pods_);
-    if (down == pods_.end() && !is_available && integer_at(object_, {"spec", "minReadySeconds"}) > 0) {
-      return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
-    }
-    const auto next = std::ranges::find_if(pods_, [&](const Value& pod) { return is_old(pod) || !is_pod_ready(pod); });
-    if (next == pods_.end()) return {};
-    if (!is_old(*next)) return await(next);
-    const auto stop_next = [&] {
-      if (!is_pod_ready(*next)) return ascends || !is_ordered ? stop_pod(action_, *next, cluster_) : await(down);
-      if (Outcome unmet = check(); !is_met(unmet)) return unmet;
-      // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
-      if (down != pods_.end() && !(ascends && policy_.accepts_missing_pods)) return await(down);
-      if (is_ordered && integer_at(object_, {"status", "replicas"}) > std::ssize(pods_))
-        return Outcome{Verdict::wait, "A scale-down has not finished"};
-      ReadyPodStop stop{.pods = pods_, .candidates = {}, .is_in_order = ascends};
-      for (const Value& pod : pods_) {
-        if (is_old(pod)) stop.candidates.emplace_back(metadata_text(pod, "name"));
-      }
-      return stop_ready_pod(action_, std::move(stop), cursor_, cluster_, policy_);
-    };
-    Outcome out = stop_next();
-    if (out.verdict == Verdict::write) cursor_.next_ordinal = next - pods_.begin() + 1;
-    out.awaits_missing_pod = out.awaits_missing_pod || ascends;
-    return out;
+    return is_foreign(object_) ? foreign_object(target_) : replace_next_pod(action_, kind, object_, pods_, cursor_, cluster_, policy_);
   }
 
   const Action& action_;

@@ -9,6 +9,7 @@
 #include "operations/steps.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "execution/conditions.h"
 
 namespace pvg::execution {
 
@@ -20,13 +21,6 @@ constexpr std::string_view kStoppingAnnotation = "pravegagen.io/stopping";
 
 std::string pod_name(const Value& pod) { return std::string(metadata_text(pod, "name")); }
 
-void add_required_pods(const Action& action, Cluster& cluster, std::vector<Value>& pods) {
-  for (const ReadyPods& required : action.preconditions.ready_pods) {
-    for (Value& pod : cluster.pods({"apps/v1", "StatefulSet", action.object.namespace_, required.set}, required.replicas))
-      pods.push_back(std::move(pod));
-  }
-}
-
 Component component_of_pod(const Value& pod) {
   for (const Value& container : items(at(pod, {"spec", "containers"}))) {
     if (container.text_at("name") == names::kBookieContainer) return Component::bookie;
@@ -35,9 +29,8 @@ Component component_of_pod(const Value& pod) {
   return Component::segment_store;
 }
 
-// Returns nothing if only the readiness of the pods can decide. Once the servers have answered, their silence is a fault.
-std::optional<health::Health> ask_pods(const Action& action, const ReadyPodStop& stop, Cursor& cursor, Cluster& cluster,
-                                       std::string& note) {
+// Returns nothing if there is no other server to ask about.
+std::optional<health::Health> ask_pods(const Action& action, const ReadyPodStop& stop, Cluster& cluster) {
   if (!action.preconditions.asks_servers || stop.pods.size() < 2) return std::nullopt;
   std::vector<health::Server> servers;
   for (const Value& pod : stop.pods) {
@@ -45,77 +38,143 @@ std::optional<health::Health> ask_pods(const Action& action, const ReadyPodStop&
     servers.push_back({name, std::string(at(pod, "spec").text_at("subdomain")), std::ranges::count(stop.candidates, name) > 0});
   }
   const auto ask = [&](const health::Query& query) { return cluster.query(action.object.namespace_, query); };
-  health::Health out = ask_servers(component_of_pod(stop.pods.front()), std::move(servers), ask);
-  cursor.has_answers = cursor.has_answers || out.is_reachable;
-  if (cursor.has_answers || out.is_pending) return out;
-  note = concat(
-      {"Only the readiness of the pods is checked, because their servers cannot be queried", out.problem.empty() ? "" : ": ", out.problem});
-  return std::nullopt;
+  return ask_servers(component_of_pod(stop.pods.front()), std::move(servers), ask);
 }
 
 Outcome wait_for_server(std::string reason) {
   return {.verdict = Verdict::wait, .detail = std::move(reason), .awaits_missing_pod = true, .awaits_server = true};
 }
 
-}  // namespace
-
-Outcome stop_pod(const Action& action, const Value& pod, Cluster& cluster) {
-  std::vector<ObjectRef> claims;
+std::vector<ObjectRef> claims_of(const Value& object, const std::string& namespace_) {
+  std::vector<ObjectRef> out;
+  const auto add = [&](std::string name) { out.push_back({"v1", "PersistentVolumeClaim", namespace_, std::move(name)}); };
+  const Value& pod = object.text_at("kind") == "Pod" ? object : at(object, {"spec", "template"});
   for (const Value& volume : items(at(pod, {"spec", "volumes"}))) {
-    const std::string name(at(volume, "persistentVolumeClaim").text_at("claimName"));
-    if (!name.empty()) claims.push_back({"v1", "PersistentVolumeClaim", action.object.namespace_, name});
+    if (const std::string_view name = at(volume, "persistentVolumeClaim").text_at("claimName"); !name.empty()) add(std::string(name));
   }
-  if (action.preconditions.keeps_claims && !claims.empty() && !at(pod, {"spec", "nodeName"}).is_null()) {
-    for (const Value& claim : cluster.get(claims)) {
-      if (!is_being_deleted(claim) || at(claim, "status").text_at("phase") != "Bound") continue;
-      return {Verdict::outdated,
-              concat({reference_of(claim).title(), " is being deleted, and stopping ", pod_name(pod), " would destroy its data"})};
-    }
+  for (const Value& claim : items(at(object, {"spec", "volumeClaimTemplates"}))) {
+    for (std::int64_t i = 0; i < desired_replicas(object); ++i) add(concat({metadata_text(claim, "name"), "-", reference_of(object).pod(i).name}));
   }
+  return out;
+}
+
+Outcome check_copies(const Action& action, const Value& pod, const std::vector<Value>& pods) {
+  const std::int64_t needed = action.preconditions.ready_copies.value_or(0);
+  const std::int64_t others = std::ranges::count_if(pods, is_pod_ready) - (is_pod_ready(pod) ? 1 : 0);
+  if (others >= needed || at(pod, "status").text_at("phase") == "Pending") return {};
+  return {Verdict::wait, concat({"The data of ", pod_name(pod), " is deleted with its pod, and too few other members are ready to keep it. ",
+                                 "If you accept losing it, accept ", code_text(Code::last_replica), "=", action.object.title()})};
+}
+
+Outcome check_needed_servers(const Action& action, Cluster& cluster, const Policy& policy) {
+  if (policy.accepts_missing_pods) return {};
+  for (const NeededServers& needed : action.preconditions.needed_servers) {
+    std::int64_t ready = 0;
+    for (const std::string& set : needed.sets)
+      ready += integer_at(cluster.find({"apps/v1", "StatefulSet", needed.namespace_, set}), {"status", "readyReplicas"});
+    if (ready >= needed.count) continue;
+    return {.verdict = Verdict::wait,
+            .detail = concat({"A stopped server needs ", std::to_string(needed.count), " ready pods of ", join(needed.sets, ", "),
+                              " to start again, but the count is ", std::to_string(ready)}),
+            .awaits_missing_pod = true};
+  }
+  return {};
+}
+
+Outcome delete_unless_last_copy(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster) {
+  if (Outcome unmet = check_claims(action, pod, cluster); !is_met(unmet)) return unmet;
+  if (Outcome unmet = check_copies(action, pod, pods); !is_met(unmet)) return unmet;
   return {.verdict = Verdict::write, .writes = {deletion(pod)}, .repeats = true};
 }
 
-Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, Cursor& cursor, Cluster& cluster, const Policy& policy) {
-  std::vector<Value>& pods = stop.pods;
-  add_required_pods(action, cluster, pods);
-  if (!policy.accepts_missing_pods && !std::ranges::all_of(pods, is_pod_ready))
-    return {.verdict = Verdict::wait, .detail = "A pod of another zone is not ready", .awaits_missing_pod = true};
+void keep_ready_pods(std::vector<Value>& pods) {
   std::erase_if(pods, [](const Value& pod) { return !is_pod_ready(pod); });
   std::ranges::sort(pods, {}, pod_name);
-  std::string note;
-  const std::optional<health::Health> health = policy.accepts_missing_pods ? std::nullopt : ask_pods(action, stop, cursor, cluster, note);
-  if (health && health->is_pending) return wait_for_server("The servers have not answered yet");
+}
 
+}  // namespace
+
+std::vector<Value> required_pods(const Action& action, Cluster& cluster) {
+  std::vector<Value> out;
+  for (const ReadyPods& required : action.preconditions.ready_pods) {
+    for (Value& pod : cluster.pods({"apps/v1", "StatefulSet", action.object.namespace_, required.set}, required.replicas))
+      out.push_back(std::move(pod));
+  }
+  return out;
+}
+
+Outcome check_claims(const Action& action, const Value& object, Cluster& cluster) {
+  const bool is_unscheduled = object.text_at("kind") == "Pod" && at(object, {"spec", "nodeName"}).is_null();
+  const std::vector<ObjectRef> claims = claims_of(object, action.object.namespace_);
+  if (!action.preconditions.keeps_claims || claims.empty() || is_unscheduled || is_being_deleted(object)) return {};
+  for (const Value& claim : cluster.get(claims)) {
+    if (!is_being_deleted(claim) || at(claim, "status").text_at("phase") != "Bound") continue;
+    return {Verdict::outdated, concat({reference_of(claim).title(), " is being deleted, and stopping ", metadata_text(object, "name"),
+                                       " would destroy its data (", code_text(Code::terminating_claims), ")"})};
+  }
+  return {};
+}
+
+Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster, const Policy& policy) {
+  // A segment store is not ready while ZooKeeper has no quorum, although it still accepts writes.
+  const bool may_serve = !is_stuck(pod) && at(pod, "status").text_at("phase") != "Pending";
+  if (Outcome unmet = may_serve ? check_needed_servers(action, cluster, policy) : Outcome(); !is_met(unmet)) return unmet;
+  return delete_unless_last_copy(action, pod, pods, cluster);
+}
+
+Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known, Cluster& cluster, const Policy& policy) {
+  if (Outcome unmet = check_needed_servers(action, cluster, policy); !is_met(unmet)) return unmet;
+  std::vector<Value>& pods = stop.pods;
+  for (const ReadyPods& peer : action.preconditions.ready_pods) {
+    const ObjectRef set{"apps/v1", "StatefulSet", action.object.namespace_, peer.set};
+    std::int64_t ordinal = 0;
+    for (Value& pod : cluster.pods(set, peer.replicas)) {
+      if (Outcome unmet = await_pod(set.pod(ordinal++), pod, known, policy); !is_met(unmet)) return unmet;
+      pods.push_back(std::move(pod));
+    }
+  }
+  keep_ready_pods(pods);
+  const std::optional<health::Health> health = policy.accepts_missing_pods ? std::nullopt : ask_pods(action, stop, cluster);
+  if (health && health->is_pending) return wait_for_server("The servers have not answered yet");
   std::vector<std::string>& order = stop.candidates;
   if (stop.is_in_order) order.resize(1);
-  for (const Value& pod : pods) {
-    if (!stop.is_in_order && metadata_text(pod, "uid") == annotation_text(pods.front(), kStoppingAnnotation))
-      order.insert(order.begin(), pod_name(pod));
-  }
+  const auto is_marked = [&](const std::string& name) {
+    return metadata_text(*std::ranges::find(pods, name, pod_name), "uid") == annotation_text(pods.front(), kStoppingAnnotation);
+  };
+  std::ranges::stable_partition(order, is_marked);
   const auto obstacle = [&](const std::string& name) {
     return health ? why_needed(*health, name, action.preconditions.ensemble_size.value_or(0)) : "";
   };
   const auto spare = std::ranges::find(order, "", obstacle);
   if (spare == order.end()) return wait_for_server(obstacle(order.front()));
-
   const Value& pod = *std::ranges::find(pods, *spare, pod_name);
-  Outcome out = stop_pod(action, pod, cluster);
+  Outcome out = delete_unless_last_copy(action, pod, pods, cluster);
   if (out.verdict != Verdict::write) return out;
-  out.detail = std::move(note);
+  known.stopped = *spare;
+  if (health) out.detail = readiness_notice(*health);
   const Value mark = with_preconditions(pods.front(), annotation_patch(kStoppingAnnotation, metadata_text(pod, "uid")), true);
   if (pods.size() > 1) out.writes.insert(out.writes.begin(), {Write::Verb::patch, pods.front(), mark});
   return out;
 }
 
 // A precondition that tolerates a broken pod has already decided that this write is the fix.
-Outcome check_servers(const Action& action, Cursor& cursor, Cluster& cluster, const Policy& policy) {
+Outcome check_servers(const Action& action, Cluster& cluster, const Policy& policy) {
   if (!action.preconditions.asks_servers || policy.accepts_missing_pods) return {};
-  ReadyPodStop all;
-  add_required_pods(action, cluster, all.pods);
-  std::string note;
-  const auto health = std::ranges::all_of(all.pods, is_pod_ready) ? ask_pods(action, all, cursor, cluster, note) : std::nullopt;
+  const ReadyPodStop all{required_pods(action, cluster), {}};
+  const auto health = std::ranges::all_of(all.pods, is_pod_ready) ? ask_pods(action, all, cluster) : std::nullopt;
   std::string reason = health ? why_needed(*health, action.object.kind == "Pod" ? action.object.name : "", 0) : "";
   return reason.empty() ? Outcome() : wait_for_server(std::move(reason));
+}
+
+std::string readiness_notice(const Action& action, Cluster& cluster) {
+  if (!action.preconditions.asks_servers) return {};
+  ReadyPodStop all{required_pods(action, cluster), {}};
+  if (action.is<op::ReplacePods>() || action.is<op::Restart>()) {
+    for (Value& pod : cluster.pods(action.object, desired_replicas(cluster.find(action.object)))) all.pods.push_back(std::move(pod));
+  }
+  keep_ready_pods(all.pods);
+  const std::optional<health::Health> health = ask_pods(action, all, cluster);
+  return health ? readiness_notice(*health) : "";
 }
 
 }  // namespace pvg::execution

@@ -1,16 +1,21 @@
-// Decides whether the cluster can spare a pod now. stop_pod in shell/plan-functions.sh is the same logic for scripts.
+// Every action that stops a pod asks two questions here: does that destroy the last copy of any data, and can the cluster spare the
+// server? Only the second one obeys missing-pods. plan/pod_checks.h sets the preconditions, and shell/plan-functions.sh has the same logic.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "execution/cluster.h"
-#include "execution/perform.h"
+#include "execution/cursor.h"
 
 namespace pvg::execution {
 
-// Deletes a pod, unless Kubernetes would then complete the deletion of one of its PVCs.
-[[nodiscard]] Outcome stop_pod(const Action& action, const Value& pod, Cluster& cluster);
+// Fails if stopping this pod, or the pods of this workload, would complete the deletion of a PVC.
+[[nodiscard]] Outcome check_claims(const Action& action, const Value& object, Cluster& cluster);
+
+// Deletes one of the pods of the action's StatefulSet, unless that destroys data or the server could not start again.
+[[nodiscard]] Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster,
+                               const Policy& policy);
 
 struct ReadyPodStop {
   std::vector<Value> pods;              // All pods of the action's StatefulSet.
@@ -19,9 +24,15 @@ struct ReadyPodStop {
 };
 
 // Deletes the first candidate that the servers can spare.
-[[nodiscard]] Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, Cursor& cursor, Cluster& cluster, const Policy& policy);
+[[nodiscard]] Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known, Cluster& cluster, const Policy& policy);
 
 // Waits until the servers of the precondition `ready_pods` serve, except the one that the action deletes.
-[[nodiscard]] Outcome check_servers(const Action& action, Cursor& cursor, Cluster& cluster, const Policy& policy);
+[[nodiscard]] Outcome check_servers(const Action& action, Cluster& cluster, const Policy& policy);
+
+// Returns the pods of the precondition `ready_pods`, with a null value for each absent one.
+[[nodiscard]] std::vector<Value> required_pods(const Action& action, Cluster& cluster);
+
+// Queries the servers of an action ahead of time. Returns a sentence if only the readiness of pods is going to decide.
+[[nodiscard]] std::string readiness_notice(const Action& action, Cluster& cluster);
 
 }  // namespace pvg::execution

@@ -115,6 +115,21 @@ bool LiveState::is_between_revisions(const ComparedObject& workload) const {
   return pods.fresh < pods.wanted && pods.ready >= pods.wanted;
 }
 
+bool LiveState::has_outdated_pods(const ComparedObject& workload) const {
+  if (!is_between_revisions(workload)) return false;
+  const ComparedObject& live = *find(workload);
+  const change::ObjectList pods = change::workload_pods(live, index_);
+  if (live.kind != "StatefulSet" || pods.empty()) return pods_of(live).fresh < pods_of(live).wanted;
+  return std::ranges::any_of(
+      pods, [&](const ComparedObject* pod) { return !is_being_deleted(pod->tree) && !has_latest_revision(pod->tree, live.tree); });
+}
+
+bool LiveState::has_down_pod(const ComparedObject& workload) const {
+  const ComparedObject* live = find(workload);
+  if (live == nullptr || live->tree.find("status") == nullptr) return false;
+  return pods_of(*live).ready < pods_of(*live).wanted || has_terminating_pod(*live);
+}
+
 bool LiveState::is_stalled(const ComparedObject& workload) const {
   const ComparedObject* live = find(workload);
   if (live == nullptr || live->tree.find("status") == nullptr) return false;

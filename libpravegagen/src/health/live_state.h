@@ -28,6 +28,9 @@ class LiveState {
   [[nodiscard]] bool has_terminating_pod(const ComparedObject& set) const;
   // Whether some of its pods are of the revision before the last one.
   [[nodiscard]] bool is_between_revisions(const ComparedObject& workload) const;
+  // Whether a rollout has not replaced all existing pods. Kubernetes also reports two revisions while a new pod is down.
+  [[nodiscard]] bool has_outdated_pods(const ComparedObject& workload) const;
+  [[nodiscard]] bool has_down_pod(const ComparedObject& workload) const;
   // Whether no pod is ready, or an unfinished rollout has a pod that is not ready.
   [[nodiscard]] bool is_stalled(const ComparedObject& workload) const;
   // Whether no pod is ready or has started the current image.

@@ -1,8 +1,7 @@
 #include "health/servers.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
+#include <array>
 #include <utility>
 
 #include "resources/object_names.h"
@@ -15,6 +14,7 @@ namespace {
 
 constexpr std::string_view kQueries =
 #include "shell/server-queries.sh.inc"
+#include "health/segment_store_log.h"
     ;
 
 std::string address_of(const Server& server) { return server.service.empty() ? server.pod : concat({server.pod, ".", server.service}); }
@@ -40,8 +40,18 @@ Health ask_any(std::string_view container, std::string_view function, void (*rea
     query.pod = servers[i].pod;
     const Reply reply = ask(query);
     if (reply.is_pending) return {servers, "no answer yet", true};
-    Health answer{servers, reply.error.empty() ? "" : concat({query.pod, ": ", without_script(reply.error)}), false, reply.error.empty()};
-    if (answer.is_reachable) read(reply.output, answer);
+    Health answer{servers};
+    if (!reply.error.empty()) {
+      answer.problem = concat({query.pod, ": ", without_script(reply.error)});
+      answer.is_unavailable = reply.is_unavailable;
+    } else if (trim(reply.output) == "unsupported") {
+      answer.problem = query.pod + ": the server has no interface for the query";
+      answer.is_unavailable = true;
+    } else {
+      read(reply.output, answer);
+      answer.is_reachable = answer.problem.empty();
+    }
+    if (answer.is_unavailable) return answer;
     const bool is_reliable = is_up(answer.servers[i]) && rank(answer) * 2 > std::ssize(servers);
     if (i == 0 || rank(answer) > rank(best)) best = std::move(answer);
     if (is_reliable) break;
@@ -66,6 +76,10 @@ bool lists_bookie(const Value& ids, std::string_view pod) {
 
 void read_bookies(std::string_view output, Health& health) {
   constexpr std::size_t kLists = 3;
+  if (trim(output) == "no-quorum") {
+    health.problem = "ZooKeeper has no quorum, or the bookies cannot reach most of its members";
+    return;
+  }
   std::vector<std::string_view> lines = split(output, '\n');
   lines.resize(std::max(lines.size(), kLists));
   const Value read_only = parsed_line(lines[0]);
@@ -85,7 +99,7 @@ void read_bookies(std::string_view output, Health& health) {
   health.writable_bookies = std::ssize(members(writable));
   const auto is_listed = [&](const Server& one) { return lists_bookie(read_only, one.pod) || lists_bookie(writable, one.pod); };
   if (std::ranges::none_of(health.servers, is_listed) && !(read_only.empty() && writable.empty())) {
-    health.is_reachable = false;
+    health.is_unavailable = true;
     return;
   }
   for (Server& server : health.servers) {
@@ -102,47 +116,49 @@ void read_members(std::string_view output, Health& health) {
     for (const State state : {State::serving, State::down}) {
       if (std::ranges::count(lines, concat({member.pod, "=", state_text(state)})) > 0) member.state = state;
     }
+    member.is_leader = std::ranges::count(lines, member.pod + "=leader") > 0;
   }
-  health.is_reachable = std::ranges::count(health.servers, State::unknown, &Server::state) < std::ssize(health.servers);
-  if (!health.is_reachable) health.problem = "the output of the query is not valid";
+  if (std::ranges::count(health.servers, State::unknown, &Server::state) == std::ssize(health.servers))
+    health.problem = "the output of the query is not valid";
 }
 
 void ask_segment_stores(const Ask& ask, Health& health) {
   health.problem = "no pod is ready";
   for (Server& store : health.servers) {
-    Reply reply = ask({store.pod, names::kSegmentStoreContainer});
-    health.is_pending = health.is_pending || reply.is_pending;
-    if (reply.error.empty() && !reply.is_pending) {
+    const Reply recent = ask(recent_log_query(store.pod));
+    const Reply history = recent.error.empty() ? ask(log_history_query(store.pod)) : recent;
+    if (recent.is_pending || history.is_pending) {
+      health.is_pending = true;
+    } else if (history.error.empty()) {
       health.is_reachable = true;
-      read_segment_containers(reply.output, store);
+      read_segment_containers(recent.output, history.output, store);
     } else {
-      health.problem = concat({store.pod, ": ", reply.error});
-      store.detail = std::move(reply.error);
+      health.problem = concat({store.pod, ": ", history.error});
+      health.is_unavailable = health.is_unavailable || history.is_unavailable;
+      store.detail = history.error;
     }
   }
   if (health.is_reachable) health.problem.clear();
 }
 
-// Returns an empty text if one of the delimiters is missing.
-std::string_view between(std::string_view text, std::string_view before, std::string_view after) {
-  const std::size_t start = text.find(before);
-  const std::size_t end = start == std::string_view::npos ? start : text.find(after, start + before.size());
-  return end == std::string_view::npos ? std::string_view() : text.substr(start + before.size(), end - start - before.size());
-}
-
 }  // namespace
 
 std::string_view state_text(State state) {
-  constexpr auto kTexts = std::to_array<std::string_view>({"unknown", "serving", "read-only", "starting", "failing", "down"});
+  constexpr auto kTexts = std::to_array<std::string_view>({"unknown", "serving", "read-only", "starting", "failing", "offline", "hidden", "down"});
   return kTexts.at(static_cast<std::size_t>(state));
+}
+
+bool is_denial(std::string_view error) {
+  constexpr auto kMarks = std::to_array<std::string_view>({"(Forbidden)", " is forbidden", " denied the request"});
+  return std::ranges::any_of(kMarks, [&](std::string_view mark) { return error.find(mark) != std::string_view::npos; });
 }
 
 Value query_value(const Query& query) {
   Value::List words;
   for (const std::string& word : query.command) words.push_back(word);
   if (!words.empty()) return Value::map({{"container", query.container}, {"command", std::move(words)}});
-  for (const std::string_view phrase : kLogPhrases) words.push_back(phrase);
-  return Value::map({{"container", query.container}, {"sinceSeconds", kLogSeconds}, {"contains", std::move(words)}});
+  for (const std::string_view phrase : query.phrases) words.push_back(phrase);
+  return Value::map({{"container", query.container}, {"sinceSeconds", query.since_seconds}, {"contains", std::move(words)}});
 }
 
 Health ask_servers(Component component, std::vector<Server> servers, const Ask& ask) {
@@ -154,7 +170,9 @@ Health ask_servers(Component component, std::vector<Server> servers, const Ask& 
 }
 
 std::string why_needed(const Health& health, std::string_view pod, std::int64_t ensemble_size) {
+  if (health.is_unavailable) return {};
   if (!health.problem.empty()) return "Cannot query the servers: " + health.problem;
+  if (std::ranges::count(health.servers, true, &Server::is_leader) > 1) return "ZooKeeper has more than one leader";
   const auto own = std::ranges::find(health.servers, pod, &Server::pod);
   const State state = own == health.servers.end() ? State::serving : own->state;
   std::int64_t writable = 0;
@@ -162,7 +180,7 @@ std::string why_needed(const Health& health, std::string_view pod, std::int64_t 
     if (other.pod == pod) continue;
     // A rollout can be the fix for segment containers that fail. It continues only while its new pods do not fail too.
     const bool awaits_fix = state == State::failing && other.state == State::failing && other.is_outdated;
-    if (!is_up(other) && !awaits_fix)
+    if (!is_up(other) && other.state != State::hidden && !awaits_fix)
       return concat({"Pod ", other.pod, " is ready, but the state of its server is ", state_text(other.state)});
     if (other.state == State::serving) ++writable;
   }
@@ -175,50 +193,19 @@ std::string why_needed(const Health& health, std::string_view pod, std::int64_t 
                  " would remain without ", pod});
 }
 
-// ZKSegmentContainerMonitor logs its containers every 10 seconds until all of them run, and it logs each start and stop.
-void read_segment_containers(std::string_view log, Server& store) {
-  std::set<std::string_view> missing;
-  std::map<std::string_view, int> failures;
-  std::map<std::string_view, std::int64_t> failed_flushes;
-  for (const std::string_view line : split(log, '\n')) {
-    if (const std::string_view id = between(line, "StorageWriter[", "]: Iteration[");
-        !id.empty() && line.find(kFlushError) != std::string_view::npos)
-      store.failed_flushes = std::max(store.failed_flushes, ++failed_flushes[id]);
-    if (line.find("Container Changes: ") != std::string_view::npos) {
-      missing.clear();
-      for (const std::string_view id : split(between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));
-      for (const std::string_view id : split(between(line, "Current = [", "]"), ',')) missing.erase(trim(id));
-    }
-    missing.erase(between(line, " Container ", " has been registered"));
-    // A container that moves to another segment store is unregistered too.
-    --failures[between(line, "Stopping Container ", ".")];
-    for (const std::string_view id :
-         {between(line, "Starting container ", " failed"), between(line, " Container ", " has been unregistered")}) {
-      if (++failures[id] > 0) missing.insert(id);
-    }
+std::string readiness_notice(const Health& health) {
+  if (health.is_unavailable) {
+    return concat({"Only the readiness of the pods is checked, because their servers cannot be queried: ",
+                   health.problem.empty() ? "their IDs do not show their pods" : health.problem});
   }
-  failures.erase("");
-  bool fails = false;
-  for (const auto& [id, count] : failures) {
-    if (count > 1) missing.insert(id);
-    fails = fails || count > 1;
-  }
-  missing.erase("");
-  store.state = fails ? State::failing : missing.empty() ? State::serving : State::starting;
-  if (missing.empty()) return;
-  store.detail = concat(
-      {"segment containers ", fails ? "fail repeatedly (" : "are not running yet (", join({missing.begin(), missing.end()}, ", "), ")"});
-  if (!fails) return;
-  store.detail += log.find("CacheFullException") == std::string_view::npos
-                      ? "; the pod's log shows the cause"
-                      : "; their unflushed writes exceed the cache, so increase the segment stores' memory, and -XX:MaxDirectMemorySize "
-                        "and pravegaservice.cache.size.max if you set them";
+  const auto hidden = std::ranges::find(health.servers, State::hidden, &Server::state);
+  return hidden == health.servers.end() ? "" : concat({"Only the readiness of ", hidden->pod, " is checked, because ", hidden->detail});
 }
 
-std::string relevant_lines(std::string_view log) {
+std::string relevant_lines(std::string_view log, const Query& query) {
   std::string out;
   for (const std::string_view line : split(log, '\n')) {
-    if (std::ranges::any_of(kLogPhrases, [&](std::string_view phrase) { return line.find(phrase) != std::string_view::npos; }))
+    if (std::ranges::any_of(query.phrases, [&](std::string_view phrase) { return line.find(phrase) != std::string_view::npos; }))
       out.append(line).append("\n");
   }
   return out;

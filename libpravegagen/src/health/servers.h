@@ -2,13 +2,13 @@
 // parse_* in shell/plan-functions.sh are the same logic for scripts.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+#include <span>
 
 #include "graph/graph.h"
 #include "value/value.h"
@@ -17,22 +17,28 @@ namespace pvg::health {
 
 // A segment store tries to start a missing segment container every 10 seconds, so this period contains three attempts.
 inline constexpr std::int64_t kLogSeconds = 35;
-// StorageWriter logs "StorageWriter[CONTAINER]: Iteration[NUMBER].Error." and tries again after a second.
-inline constexpr std::string_view kFlushError = "].Error.";
-inline constexpr auto kLogPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError});
+// A healthy segment store logs its containers every ten minutes, and it tries to recover an offline container once a minute.
+inline constexpr std::int64_t kHistorySeconds = 660;
 
-// Requests the output of a command that changes nothing. Without a command, it requests the recent log lines with one of kLogPhrases.
+// Requests the output of a command that changes nothing. Without a command, it requests the log lines that contain one of the phrases.
 struct Query {
   std::string pod;
   std::string_view container;
   std::vector<std::string> command = {};
+  std::int64_t since_seconds = 0;
+  std::span<const std::string_view> phrases = {};
 };
 
 struct Reply {
   std::string output = {};
   std::string error = {};
-  bool is_pending = false;  // The client has not received the query yet.
+  bool is_pending = false;      // The client has not received the query yet.
+  bool is_unavailable = false;  // The client lacks the permission or the feature, so the error is permanent.
 };
+
+// Whether an error of the API server says that the user may not send the request. kubectl reports no status code, and an admission
+// policy can choose any.
+[[nodiscard]] bool is_denial(std::string_view error);
 
 using Ask = std::function<Reply(const Query&)>;
 
@@ -42,17 +48,20 @@ enum class State : std::uint8_t {
   read_only,  // A bookie rejects writes.
   starting,   // Some segment containers of a segment store do not run yet.
   failing,    // Some of them fail repeatedly.
+  offline,    // The log of a segment container is disabled until an administrator enables it.
+  hidden,     // The log level or the log destination of a segment store hides its state.
   down,       // A bookie is unregistered or unreachable, or a ZooKeeper member is outside the quorum.
 };
 [[nodiscard]] std::string_view state_text(State state);
 
-// A ready pod.
+// A running pod.
 struct Server {
   std::string pod;
   std::string service = {};  // The headless Service under which other pods resolve its name. It can be empty.
   bool is_outdated = false;  // A rollout has not replaced the pod yet.
   State state = State::unknown;
-  std::string detail = {};  // The cause of the states unknown, starting and failing.
+  std::string detail = {};  // The cause of the states unknown, starting, failing, offline and hidden.
+  bool is_leader = false;
   // The most failed flushes to long-term storage among the segment containers. They never delay a plan, which can be their fix.
   std::int64_t failed_flushes = 0;
 };
@@ -61,8 +70,9 @@ struct Health {
   std::vector<Server> servers;
   std::string problem = {};  // Why the state of all servers is unknown.
   bool is_pending = false;
-  // Whether a server has run a query. Otherwise, the client lacks a permission or a feature, or the servers lack an interface.
-  bool is_reachable = false;
+  bool is_reachable = false;  // A server has answered.
+  // The client lacks a permission or a feature, or the servers lack an interface. Only then does the readiness of the pods decide.
+  bool is_unavailable = false;
 
   std::vector<std::string> read_only_bookies = {};  // Their IDs.
   std::optional<std::int64_t> writable_bookies = {};
@@ -76,13 +86,13 @@ struct Health {
 // `ensemble_size` is the number of writable bookies that a ledger needs, and 0 for other servers.
 [[nodiscard]] std::string why_needed(const Health& health, std::string_view pod, std::int64_t ensemble_size);
 
+// Returns a sentence if why_needed() relies on the readiness of some pods instead of their servers' answers, or else an empty string.
+[[nodiscard]] std::string readiness_notice(const Health& health);
+
 // Returns the query in the form of docs/results.schema.json.
 [[nodiscard]] Value query_value(const Query& query);
 
-// Sets the state of a segment store from its log.
-void read_segment_containers(std::string_view log, Server& store);
-
-// Returns the lines of a log that contain one of kLogPhrases.
-[[nodiscard]] std::string relevant_lines(std::string_view log);
+// Returns the lines of a log that contain one of the query's phrases.
+[[nodiscard]] std::string relevant_lines(std::string_view log, const Query& query);
 
 }  // namespace pvg::health

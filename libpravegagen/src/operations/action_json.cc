@@ -71,6 +71,9 @@ class ActionFields {
   void describe(ReadyPods& one) {
     field("statefulSet", one.set).flag("exact", one.is_exact).field("replicas", one.replicas).flag("strict", one.strict);
   }
+  void describe(NeededServers& one) {
+    field("namespace", one.namespace_).nested("statefulSets", one.sets).field("readyReplicas", one.count);
+  }
   void describe(RemovedPod& one) { field("statefulSet", one.set).field("ordinal", one.ordinal); }
   void describe(DrainedPod& one) { field("pod", one.pod).field("job", one.job); }
   void describe(Upgrade& one) { field("image", one.image).nested("object", one.workload); }
@@ -78,6 +81,11 @@ class ActionFields {
     if (!reads_) json_ = one;
     if (json_.kind() == Kind::integer) one = json_.integer();
   }
+  void describe(std::string& one) {
+    if (!reads_) json_ = one;
+    if (json_.is_string()) one = json_.string();
+  }
+
   void describe(Preconditions& one) {
     nested("replicas", one.replicas);
     flag("unbound", one.is_unbound);
@@ -87,7 +95,7 @@ class ActionFields {
     nested("unfinishedUpgrade", one.unfinished_upgrade);
     field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run).flag("owned", one.is_owned);
     flag("held", one.is_held).flag("intactClaims", one.keeps_claims).flag("healthyServers", one.asks_servers);
-    field("ensembleSize", one.ensemble_size);
+    field("ensembleSize", one.ensemble_size).field("readyCopies", one.ready_copies).nested("neededServers", one.needed_servers);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

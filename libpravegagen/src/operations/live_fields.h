@@ -22,6 +22,23 @@ namespace pvg {
 [[nodiscard]] inline bool has_owner_reference(const Value& object) { return !at(object, {"metadata", "ownerReferences"}).empty(); }
 [[nodiscard]] inline bool is_being_deleted(const Value& object) { return !metadata_text(object, "deletionTimestamp").empty(); }
 [[nodiscard]] inline bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }
+// Whether the pod exists, is not being deleted, and is not ready.
+[[nodiscard]] inline bool is_unready(const Value& pod) { return !pod.is_null() && !is_being_deleted(pod) && !is_pod_ready(pod); }
+// When a node stops responding, Kubernetes marks its pods as not ready, but nothing updates the state of their containers.
+[[nodiscard]] inline bool is_on_lost_node(const Value& pod) {
+  const Value& ready = condition_of(pod, "Ready");
+  return ready.text_at("status") == "False" && ready.text_at("reason").empty() && is_condition_true(pod, "ContainersReady");
+}
+// Whether the pod serves nobody and is not starting: it has no node, its node is lost, or a container cannot start or keeps crashing.
+[[nodiscard]] inline bool is_stuck(const Value& pod) {
+  for (const std::string_view list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const Value& container : items(at(pod, {"status", list}))) {
+      const std::string_view reason = at(container, {"state", "waiting"}).text_at("reason");
+      if (!reason.empty() && reason != "ContainerCreating" && reason != "PodInitializing") return true;
+    }
+  }
+  return condition_of(pod, "PodScheduled").text_at("status") == "False" || is_on_lost_node(pod);
+}
 [[nodiscard]] inline bool has_latest_revision(const Value& pod, const Value& set) {
   return at(pod, {"metadata", "labels"}).text_at("controller-revision-hash") == at(set, "status").text_at("updateRevision");
 }

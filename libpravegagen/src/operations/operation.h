@@ -46,7 +46,7 @@ inline constexpr std::string_view kResizingAnnotation = "pravegagen.io/resizing"
 inline constexpr std::string_view kRecordAnnotation = "pravegagen.io/record";
 // A StatefulSet has this annotation while a plan has set its update strategy to OnDelete, in order to replace the pods itself.
 inline constexpr std::string_view kHeldAnnotation = "pravegagen.io/held";
-// This value of the option `accept` lets a rollout start while pods are down, and skips the queries to the servers.
+// This value of the option `accept` ends the waits for pods that are down, and skips the queries to the servers.
 inline constexpr std::string_view kAcceptMissingPods = "missing-pods";
 
 namespace op {
@@ -139,6 +139,13 @@ struct DrainedPod {
   std::string job = {};
 };
 
+// The servers without which a stopped server could not start again.
+struct NeededServers {
+  std::string namespace_ = {};
+  std::vector<std::string> sets = {};
+  std::int64_t count = 0;  // The number of ready pods that the StatefulSets must have together.
+};
+
 struct Upgrade {
   ObjectRef workload = {};
   std::string image = {};
@@ -163,6 +170,9 @@ struct Preconditions {
   bool keeps_claims = false;                       // The plan is outdated if a pod that it would stop has a PVC that is being deleted.
   bool asks_servers = false;                       // A ready pod stops only if the servers can spare it (health/servers.h).
   std::optional<std::int64_t> ensemble_size = {};  // The number of bookies that must remain writable.
+  std::vector<NeededServers> needed_servers = {};  // A running pod stops only while these are ready.
+  // The data is deleted with the pod, so a pod that has started stops only while this many others are ready. No policy overrides that.
+  std::optional<std::int64_t> ready_copies = {};
 };
 
 struct Action {

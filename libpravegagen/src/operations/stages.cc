@@ -6,6 +6,10 @@ namespace pvg {
 
 std::string Blocker::name() const { return code_text(code) + "=" + object; }
 
+std::string accepted_note(const std::string& object, const std::string& message) {
+  return "You acknowledged this data loss with --accept: " + object + ": " + message + ".";
+}
+
 std::string_view risk_text(Risk risk) {
   switch (risk) {
     case Risk::none: return "none";

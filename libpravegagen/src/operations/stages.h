@@ -51,6 +51,7 @@ struct Expected {
   // Shell patterns for "UID REPLICAS". The empty pattern matches an absent object. Without patterns, the object must merely not be foreign.
   std::vector<std::string> states;
   bool only_at_first = false;  // A resumed script skips the check.
+  Value claim_labels = {};     // If set, the PVCs with these labels must show no unfinished change of these bookies (PVG1923).
 };
 
 // A change that prevents a plan.
@@ -66,6 +67,9 @@ struct Blocker {
   // Returns the value for --accept, such as "PVG1907=PravegaCluster/pravega".
   [[nodiscard]] std::string name() const;
 };
+
+// Returns the note that replaces a finding which --accept has acknowledged.
+[[nodiscard]] std::string accepted_note(const std::string& object, const std::string& message);
 
 struct Stages {
   std::vector<Blocker> blockers;

@@ -12,6 +12,7 @@
 #include "plan/gates.h"
 #include "plan/replacement.h"
 #include "text/trim.h"
+#include "compare/ownership.h"
 
 namespace pvg {
 
@@ -85,7 +86,7 @@ class Abandonment {
     const bool has_retired = restorable < examined;
     std::int64_t count = pods;
     const bool runs = pods > 0 || std::ranges::any_of(peers_of(wanted), [](const ReadyPods& peer) { return peer.replicas > 0; });
-    if (has_retired || !drained.empty() || !input_.replace.empty() || (runs && changes_template(wanted)))
+    if (has_retired || !drained.empty() || !input_.replace.empty() || (runs && (changes_template(wanted) || live_.has_outdated_pods(wanted))))
       count = std::max(pods, std::min(restorable, with_claims));
     for (std::int64_t i = count; i < restorable && !input_.replace.empty(); ++i) {
       if (is_replaced({set, i}, input_)) count = i + 1;
@@ -164,14 +165,14 @@ std::vector<Stage> abandon_changes(RolloutInput& input, const LiveState& live, S
 
 void stop_unused_jobs(const RolloutInput& input, const LiveState& live, Stages& out) {
   for (const ComparedObject& set : input.after) {
-    const ComparedObject* job = !input.state.empty() && is_bookies(set) ? live.find(await_replication_job(set)) : nullptr;
-    if (job == nullptr || is_being_deleted(job->tree) || is_condition_true(job->tree, "Complete") || is_condition_true(job->tree, "Failed"))
-      continue;
-    const auto uses_job = [&](const Stage& stage) {
-      return std::ranges::any_of(stage.actions, [&](const Action& action) { return action.object.title() == title_of(*job); });
-    };
-    if (std::ranges::any_of(out.stages, uses_job)) continue;
-    out.stages.emplace_back(stage_for(set, "Stop the check of an abandoned change")).actions.push_back(steps::remove(*job));
+    const ComparedObject* job =
+        is_bookies(set) ? live.find(named_object({"batch/v1", "Job", set.namespace_, own_job_name(set.name, "-copies")})) : nullptr;
+    if (job == nullptr || !has_our_marks(job->tree) || is_being_deleted(job->tree)) continue;
+    // Kubernetes deletes a finished Job after five minutes.
+    if (is_condition_true(job->tree, "Complete") || is_condition_true(job->tree, "Failed")) continue;
+    Stage stage = stage_for(set, "Stop the replication check of an earlier release");
+    stage.actions.push_back(steps::remove(*job));
+    out.stages.insert(out.stages.begin(), std::move(stage));
   }
 }
 

@@ -15,7 +15,7 @@ namespace pvg {
 // that are not ready. Those follow the update of the bookies, which can be their fix.
 [[nodiscard]] std::vector<Stage> abandon_changes(RolloutInput& input, const LiveState& live, Stages& out);
 
-// Appends a stage that deletes the running checks of an earlier plan that this plan does not use.
+// Adds a first stage that deletes the running checks of an earlier plan that this plan does not use.
 void stop_unused_jobs(const RolloutInput& input, const LiveState& live, Stages& out);
 
 // Adds a note to the stage with the first irreversible action.

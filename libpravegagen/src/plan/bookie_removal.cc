@@ -191,14 +191,6 @@ void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Sta
                  stage.actions);
 }
 
-void await_replication(const ComparedObject& set, std::vector<Action>& actions) {
-  if (is_bookies(set)) run_server_job(await_replication_job(set), "waits until no ledger is under-replicated", false, actions);
-}
-
-void delete_replication_job(const ComparedObject& set, std::vector<Action>& actions) {
-  if (is_bookies(set)) actions.push_back(steps::remove(await_replication_job(set)));
-}
-
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages) {
   const ComparedObject& set = removal.set;
   if (!is_bookies(set)) {
@@ -217,7 +209,6 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
   last.notes.emplace_back(
       "The data on these PVCs has been re-replicated. The PVCs are deleted because a new bookie cannot join the cluster with these old "
       "volumes.");
-  await_replication(set, last.actions);
   std::int64_t first_retired = removal.to;
   while (first_retired < removal.from && !is_retired({set, first_retired}, live)) ++first_retired;
   for (std::int64_t ordinal = removal.from - 1; ordinal >= removal.to; --ordinal) {
@@ -232,8 +223,7 @@ void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Sta
     std::vector<ReadyPods>& required = last.actions.emplace_back(*removal.settled).preconditions.ready_pods;
     std::ranges::copy_if(removal.peers, std::back_inserter(required), [](const ReadyPods& pods) { return pods.replicas > 0; });
   }
-  delete_replication_job(set, last.actions);
-  stages.stages.push_back(std::move(last));
+  if (!last.actions.empty()) stages.stages.push_back(std::move(last));
 }
 
 }  // namespace pvg

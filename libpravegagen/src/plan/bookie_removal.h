@@ -23,11 +23,6 @@ struct BookieRemoval {
 // Stores lostBookieRecoveryDelay in ZooKeeper. The auditor uses the option only if ZooKeeper has no value (Auditor.initialize).
 void set_recovery_delay(const ComparedObject& set, std::string_view seconds, Stage& stage);
 
-// Waits until no ledger is under-replicated.
-void await_replication(const ComparedObject& set, std::vector<Action>& actions);
-// Deletes that Job. This comes after the step that needed the result, so that a resumed plan still finds the result.
-void delete_replication_job(const ComparedObject& set, std::vector<Action>& actions);
-
 // Adds one stage for each bookie, highest ordinal first, and then one stage that deletes the cookies and the PVCs.
 void add_bookie_removal(const BookieRemoval& removal, const LiveState& live, Stages& stages);
 

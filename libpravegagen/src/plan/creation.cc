@@ -16,25 +16,11 @@ namespace pvg {
 
 namespace {
 
-// The revision of a template is unknown before it is stored, so the image and the checksum of the configuration stand for it.
-bool runs_template(const ComparedObject* pod, const Value& pod_template) {
-  const auto image = [](const Value& one) {
-    const Value::List& containers = items(at(one, {"spec", "containers"}));
-    return containers.empty() ? "" : containers.front().text_at("image");
-  };
-  constexpr std::string_view kChecksum = "pravegagen.io/checksum";
-  return pod == nullptr ||
-         (image(pod->tree) == image(pod_template) && annotation_text(pod->tree, kChecksum) == annotation_text(pod_template, kChecksum));
-}
-
+// The revision of a template is unknown before it is stored, so any adopted pod can turn out to be outdated.
 void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState& state, Stage& stage) {
   const std::int64_t wanted = replicas_of(workload).value_or(pods);
   const bool adds_claims =
       std::ranges::any_of(claim_templates(workload), [&](const std::string& one) { return !state.live.has_claim(workload, one, 0); });
-  if (adds_claims || !runs_template(ServerPod{workload, 0}.live_pod(state.live), at(workload.tree, {"spec", "template"}))) {
-    stage.risk = std::max(stage.risk, Risk::rolling);
-    protect_deleted_claims(workload, state);
-  }
   if (pods > wanted) stage.disrupt("The new " + title_of(workload) + " has fewer replicas than there are pods, so it stops some.");
   ComparedObject set = workload;
   const std::int64_t count = is_ordered(set) ? wanted : adds_claims ? pods : std::max(pods, wanted);
@@ -42,8 +28,8 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
   const ComparedObject held = held_copy(set);
   stage.actions.push_back(steps::apply({&held}));
   if (adds_claims) stage.gates.push_back(steps::replace_pods(held, count, steps::PodOrder::first_first));
-  add_gate(held, true, count, stage);
-  for (const ReadyPods& peer : awaited_peers(workload, state)) require_ready(workload, peer, stage);
+  add_rollout_gate(held, count, stage);
+  gate_rollout(workload, state, stage);
   const bool is_bookie = workload.node->component == Component::bookie;
   const std::int64_t with_claims = state.live.pods_with_claims(set, count);
   if (is_bookie && count <= wanted && with_claims > wanted) state.removals.push_back({workload, with_claims, wanted, wanted, std::nullopt});
@@ -55,7 +41,7 @@ void adopt_pods(const ComparedObject& workload, std::int64_t pods, RolloutState&
   }
   if (count > wanted) stage.gates.push_back(steps::scale(set, wanted));
   stage.gates.push_back(change_from(workload, std::min(count, wanted)));
-  add_gate(workload, true, replicas_of(workload), stage);
+  add_gate(workload, replicas_of(workload), stage);
 }
 
 // No later plan would expand these PVCs, because the template then matches. A user chooses the size of a PVC that lacks the labels.
@@ -105,7 +91,7 @@ void add_creation(const Group& group, const ComparedObject& workload, Stage stag
     adopt_pods(workload, pods, state, stage);
   } else {
     stage.actions.push_back(steps::apply({&workload}));
-    add_gate(workload, true, replicas_of(workload), stage);
+    add_gate(workload, replicas_of(workload), stage);
     if (group.component == Component::zookeeper) store_size_on_retained_claims(workload, state, stage);
   }
   stage.rollback.clear();

@@ -21,10 +21,10 @@ void require_ready(const ComparedObject& set, const ReadyPods& pods, Stage& stag
 // Returns the bookies of the other zones, which must be ready while this StatefulSet replaces its pods.
 [[nodiscard]] std::vector<ReadyPods> awaited_peers(const ComparedObject& set, const RolloutState& state);
 
-// Adds the checks for replacing the pods of a rendered StatefulSet. The Job that checks the ledgers uses the pod template of `client`.
-// The stage must be complete, because its writes repeat the checks of the pods as preconditions.
-void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::optional<std::int64_t> replicas, RolloutState& state,
-                  Stage& stage);
+// Makes the actions that replace the pods of a rendered StatefulSet wait for the bookies of the other zones. The stage must be complete.
+void gate_rollout(const ComparedObject& set, const RolloutState& state, Stage& stage);
+// Makes the whole stage wait for the first `replicas` pods of a StatefulSet, for a write after which Kubernetes itself stops pods.
+void gate_write(const ComparedObject& set, std::optional<std::int64_t> replicas, const RolloutState& state, Stage& stage);
 
 // The controller of a StatefulSet checks only the readiness of some pods. A plan therefore sets the update strategy OnDelete, replaces the
 // pods itself, and then restores the strategy. If the plan is interrupted, any apply of the manifest restores it too.
@@ -34,13 +34,11 @@ void gate_rollout(const ComparedObject& set, const ComparedObject& client, std::
 // Whether an interrupted plan has updated the pod template, and has not restored the strategy.
 [[nodiscard]] bool is_held(const Change& workload);
 // Restores the strategy of a StatefulSet that has `from` replicas, and waits for its controller.
-void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, Stage& stage);
+void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, const RolloutState& state, Stage& stage);
 
-// Blocks a plan that stops pods of this StatefulSet while one of them keeps a deleted PVC alive. --replace handles the PVCs of its own pod.
-void protect_deleted_claims(const ComparedObject& set, RolloutState& state);
-
-// Marks the stage as disruptive if it restarts the only pod of a component.
-void note_only_pod(const ComparedObject& workload, std::int64_t replicas, const RolloutState& state, Stage& stage);
+// Whether later stages must wait for the live pods of a workload. A pod that is merely down delays nothing, because each operation that
+// stops a server checks the servers that it needs. Such a workload is awaited after all changes.
+[[nodiscard]] bool delays_others(const ComparedObject& workload, const RolloutState& state);
 
 // Returns the bookies of the other zones that remain after the plan.
 [[nodiscard]] std::vector<ReadyPods> remaining_peers(const ComparedObject& set, const RolloutState& state);

@@ -12,7 +12,7 @@
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
-#include "plan/bookie_repair.h"
+#include "plan/zone_repair.h"
 #include "plan/creation.h"
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
@@ -26,6 +26,7 @@
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "change/volumes.h"
 
 namespace pvg {
 
@@ -98,7 +99,7 @@ class GroupPlanner {
     if (expands) allow_expansion(group, state_, first);
     Stage empty;
     empty.component = first.component;
-    has_repair_ = add_bookie_repair(group, state_, first);
+    has_repair_ = add_zone_repair(group, state_, first);
     if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
     for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
     if (resized_) {
@@ -182,9 +183,16 @@ class GroupPlanner {
     const bool needs_fix_first = group.has_size_job && state_.live.never_ran(*ensemble);
     if (before != nullptr && (needs_fix_first || replicas_of(*before) != replicas_of(*ensemble) || doubts_stored_size(*ensemble, state_))) {
       if (!postpone_resize(*ensemble, state_, stage.actions)) resized_ = begin_resize(*ensemble, state_, stage.actions);
+    } else if (before == nullptr && has_only_broken_pods(*ensemble)) {
+      state_.postponed_resizes.insert(ensemble);
     } else if (group.has_size_job || (before == nullptr && live_pod_count(*ensemble, state_.live) > 0)) {
       store_size(*ensemble, state_, stage.actions);
     }
+  }
+
+  [[nodiscard]] bool has_only_broken_pods(const ComparedObject& set) const {
+    const change::ObjectList pods = change::workload_pods(set, state_.live.index());
+    return !pods.empty() && std::ranges::all_of(pods, [](const ComparedObject* pod) { return is_stuck(pod->tree); });
   }
 
   void change_recovery_delay(const Group& group, Stage& stage) const {
@@ -197,7 +205,8 @@ class GroupPlanner {
       if (set == nullptr) continue;
       // A pod as the bookies that run: what new ones name may not be there yet.
       const ComparedObject* running = state_.before.find(*set);
-      set_recovery_delay(running == nullptr ? *set : *running, delay->string(), stage);
+      const bool may_be_broken = running == nullptr || state_.live.has_down_pod(*set);
+      set_recovery_delay(may_be_broken ? *set : *running, delay->string(), stage);
     }
   }
 
@@ -242,8 +251,6 @@ class GroupPlanner {
     const ComparedObject& after = *change.after;
     const std::string place = state_.peers.count(peer_key(after)) > 1 ? " in " + title_of(after) : "";
     stage.title = change_title(group_title(group.component, *group.origin) + place, what, is_stepwise);
-    if (what.pods) stage.risk = std::max(stage.risk, Risk::rolling);
-    if (what.pods) note_only_pod(after, what.replicas_before.value_or(0), state_, stage);
     if (what.recreate && after.kind != "StatefulSet") stage.disrupt(title_of(after) + " is deleted with its pods, and created again.");
     if (what.shrinks() && !is_stepwise) stage.disrupt("The clients of the removed pods must reconnect to the remaining ones.");
     if (group.component == Component::segment_store && what.scales() && !what.shrinks() && what.replicas_before > 0) {
@@ -281,31 +288,30 @@ class GroupPlanner {
                              (!what.new_claims.empty() || finishes_claims || repels_new_pods(*change.before, after, state_.live));
     const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
     const bool holds = roll_out(after, what, what.replicas_before, replicas, finishes_claims, stage);
+    const bool only_waits = stage.gates.size() == 1 && !stage.gates.back().is<op::ReplacePods>() && !what.pods && !what.shrinks();
+    if (only_waits && !resized_ && !is_stepwise && !grows_later && state_.live.has_down_pod(after) && !delays_others(after, state_) &&
+        !state_.out.accepts_missing_pods) {
+      stage.gates.clear();
+      state_.late_waits.push_back(&after);
+    }
     if (what.shrinks() && !is_stepwise) wait_for_fewer(after, what, stage);
     if (what.shrinks() && holds && group.component == Component::zookeeper) {
       // A removed member that has not left the ensemble still counts for the quorum, so the Job removes it before another member stops.
       store_size(after, state_, stage.gates);
       std::ranges::rotate(stage.gates, std::ranges::find_if(stage.gates, &Action::is<op::ReplacePods>) + 1);
     }
-    if (!what.new_claims.empty() || finishes_claims) protect_deleted_claims(after, state_);
-    if (what.pods) {
-      see_others(group, change, what.shrinks() ? replicas : what.replicas_before, stage);
-    } else if (what.shrinks() && group.component == Component::zookeeper) {
-      require_ready(after, {after.name, *what.replicas_after}, stage);
-    }
-    for (const ReadyPods& peer : finishes_claims && !what.pods ? awaited_peers(after, state_) : std::vector<ReadyPods>())
-      require_ready(after, peer, stage);
+    add_waits(after, what, what.shrinks() ? replicas : what.replicas_before, is_stepwise, stage);
     if (holds) {
-      release_hold(with_count(after, grows_later ? what.replicas_after : replicas), replicas, stage);
+      release_hold(with_count(after, grows_later ? what.replicas_after : replicas), replicas, state_, stage);
     } else if (grows_later) {
       stage.gates.push_back(change_from(after, replicas));
-      add_gate(after, what.updates_itself, what.replicas_after, stage);
+      add_gate(after, what.replicas_after, stage);
     }
     if (has_way_back) {
       Stage back;
       back.actions = std::move(stage.rollback);
       if (roll_out(*change.before, what, grows_later ? what.replicas_after : replicas, what.replicas_before, false, back))
-        release_hold(*change.before, what.replicas_before, back);
+        release_hold(*change.before, what.replicas_before, state_, back);
       stage.rollback = std::move(back.actions);
       describe_rollback(stage.rollback);
       stage.rollback.insert(stage.rollback.end(), back.gates.begin(), back.gates.end());
@@ -334,7 +340,12 @@ class GroupPlanner {
     } else if (replicas && what.recreate && what.pods && updates_itself && workload.kind == "StatefulSet") {
       stage.gates.push_back(steps::all_updated(written, *replicas));  // The rollout of a new StatefulSet seems complete at first.
     }
-    add_gate(written, updates_itself, replicas || updates_itself ? replicas : autoscaled_count(workload), stage);
+    // A plain apply can have left outdated pods.
+    if (what.pods || stage.gates.size() > first || state_.live.has_outdated_pods(workload)) {
+      add_rollout_gate(written, replicas || updates_itself ? replicas : autoscaled_count(workload), stage);
+    } else {
+      add_gate(written, replicas, stage);
+    }
     for (std::size_t i = first; i < stage.gates.size(); ++i) stage.gates[i].preconditions.is_held = holds;
     return holds;
   }
@@ -353,20 +364,19 @@ class GroupPlanner {
     if (!is_said) stage.notes.push_back(note);
   }
 
-  // A pod that is replaced while another one is missing is one too many.
-  void see_others(const Group& group, const Change& change, std::optional<std::int64_t> replicas, Stage& stage) const {
-    if (change.after->kind != "StatefulSet") return;
-    if (const std::string state = state_.live.unsettled(*change.after); !state.empty()) {
-      stage.notes.push_back("The previous rollout has not finished: " + state + ".");
+  // With OnDelete, a new pod template stops no pod, so its write waits for nothing. That lets a fix reach the pods that are down.
+  void add_waits(const ComparedObject& set, const WorkloadChange& what, std::optional<std::int64_t> replicas, bool is_stepwise,
+                 Stage& stage) const {
+    if (set.kind != "StatefulSet") return;
+    gate_rollout(set, state_, stage);
+    const bool removes_pods = what.shrinks() && !is_stepwise;
+    if (!what.pods) {
+      if (removes_pods) require_ready(set, {set.name, *what.replicas_after}, stage);
+      return;
     }
-    // The Job reads the ConfigMap, so it needs the new pod template if an earlier stage or an interrupted plan has updated that.
-    const auto checksum = [](const ComparedObject* set) {
-      return at(set->tree, {"spec", "template", "metadata", "annotations"}).text_at("pravegagen.io/checksum");
-    };
-    const bool updates_config = !has_repair_ && &change == &group.workloads.front() &&
-                                std::ranges::any_of(group.supports, [](const Change& one) { return one.after->kind == "ConfigMap"; });
-    const bool has_new_config = !updates_config && checksum(change.before) != checksum(change.after);
-    gate_rollout(*change.after, has_new_config ? *change.after : *change.before, replicas, state_, stage);
+    if (const std::string state = state_.live.unsettled(set); !state.empty()) stage.notes.push_back("Before this plan, " + state + ".");
+    // A pod that is absent while the others get the labels of a new selector would not be adopted.
+    if (removes_pods || what.selector || !updates_on_delete(held_copy(set).tree)) gate_write(set, replicas, state_, stage);
   }
 
   // An autoscaler counts the pods where there is no number; it must not count on when there is one again.
@@ -390,7 +400,7 @@ class GroupPlanner {
     write.is_irreversible =
         !what.new_claims.empty() || names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
     if (what.recreate && !replicas && from) actions.push_back(steps::change(workload, workload.tree));
-    if (what.pods && replicas && is_ordered(workload)) actions.push_back(steps::delete_broken(workload, *replicas));
+    if (what.pods && replicas && is_ordered(workload) && !updates_on_delete(workload.tree)) actions.push_back(steps::delete_broken(workload, *replicas));
   }
 
   // A workload that is created without a replica count gets one pod. Without the live count, only the autoscaler's maximum stops no pod.

@@ -146,9 +146,18 @@ void adapt_to_live_claims(const RolloutInput& input, const LiveState& live, Stag
   }
   for (const ComparedObject& set : input.after) {
     if (claim_templates(set).empty()) continue;
-    const auto awaits = [&](const Action& gate) { return is_action_on(gate, set) && !gate.is<op::AwaitPods>(); };
+    const auto awaits = [&](const Action& gate) { return is_action_on(gate, set); };
     const auto stage = std::ranges::find_if(stages.stages, [&](const Stage& one) { return std::ranges::any_of(one.gates, awaits); });
-    if (stage != stages.stages.end()) replace_blank_claims(set, live, *stage);
+    if (stage != stages.stages.end()) {
+      replace_blank_claims(set, live, *stage);
+      continue;
+    }
+    // With missing-pods, no stage waits for an unchanged StatefulSet.
+    Stage own;
+    own.title = "Replace the unbound PVCs of " + title_of(set);
+    own.component = component_text(set.node->component);
+    if (stages.accepts_missing_pods) replace_blank_claims(set, live, own);
+    if (!own.actions.empty()) stages.stages.push_back(std::move(own));
   }
 }
 

@@ -1,4 +1,6 @@
-// Adds the preconditions that an executor checks before it stops each pod (execution/pod_stop.h).
+// Derives the checks and the impact of a plan from its operations, so that no stage can omit them. For each action that stops pods, it
+// asks whether that destroys the last copy of any data, and whether the cluster can spare the server. What the plan's input already shows
+// becomes a blocker. The rest becomes preconditions, which execution/pod_stop.h reads directly before the write.
 #pragma once
 
 #include "health/live_state.h"
@@ -7,7 +9,7 @@
 
 namespace pvg {
 
-// It also marks a stage as disruptive if the servers that remain during a restart are too few for writes.
+// For a teardown that keeps the data, `input.after` is empty. The blockers include those that `input.accepted` acknowledges.
 void add_pod_checks(const RolloutInput& input, const LiveState& live, Stages& stages);
 
 }  // namespace pvg

@@ -16,6 +16,7 @@
 #include "resources/object_names.h"
 #include "status/server_report.h"
 #include "text/trim.h"
+#include "plan/bookie_removal.h"
 
 namespace pvg {
 
@@ -134,7 +135,8 @@ class Replacement {
     for (const ComparedObject& wanted : input_.after) {
       const ComparedObject* set = wanted.kind == "StatefulSet" ? live_.find(wanted) : nullptr;
       if (set == nullptr || (is_bookie_ ? peer_key(*set) != peer_key(pod_.set) : object_key(*set) != object_key(pod_.set))) continue;
-      const std::int64_t count = std::min(desired_replicas(set->tree), desired_replicas(is_bookie_ ? wanted.tree : set->tree));
+      std::int64_t count = std::min(desired_replicas(set->tree), desired_replicas(is_bookie_ ? wanted.tree : set->tree));
+      while (is_bookie_ && count > 0 && is_retired({*set, count - 1}, live_)) --count;
       if (count > 0) out.push_back({set->name, count, true, !is_bookie_});
     }
     return out;

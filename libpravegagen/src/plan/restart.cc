@@ -89,7 +89,7 @@ class RestartFinder {
 
   // Every server reads its trusted CAs only at startup. Segment stores and bookies reload their own certificate.
   [[nodiscard]] Restart for_certificates(const ComparedObject& workload) const {
-    Restart restart{" to load the new certificate", Risk::disruptive};
+    Restart restart{" to load the new certificate"};
     if (certificates_.empty()) return restart;
     const Component component = workload.node->component;
     const bool is_interrupted = restart_annotation(workload, state_) == kRestartAwaitsCertificate;
@@ -200,10 +200,8 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   stage.title = "Restart " + group_title(workload.node->component, *workload.node->origin);
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
-  stage.risk = restart.risk;
   if (!restart.certificates.empty())
     stage.disrupt("Connections between the servers can fail until all of them have loaded the new certificate.");
-  note_only_pod(workload, current_replicas(workload, state), state, stage);
   for (const ComparedObject* certificate : restart.certificates) {
     if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));
   }
@@ -213,8 +211,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   if (workload.node->component == Component::zookeeper)
     stage.actions.back().preconditions.absent_claim = next_claim(workload, current_replicas(workload, state), state.live);
   if (is_set && replicas_of(workload)) stage.actions.back().preconditions.replicas = {current_replicas(workload, state)};
-  if (is_set)
-    gate_rollout(workload, workload, replicas_of(workload) ? std::optional(current_replicas(workload, state)) : std::nullopt, state, stage);
+  if (is_set) gate_rollout(workload, state, stage);
   if (!is_set) stage.gates.push_back(steps::rolled_out(workload));
   state.out.stages.push_back(std::move(stage));
 }

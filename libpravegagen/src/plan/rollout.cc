@@ -34,6 +34,7 @@
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
+#include "plan/recreation.h"
 
 namespace pvg {
 
@@ -74,7 +75,6 @@ class RolloutPlanner {
     for (const auto* objects : {&input.after, &input.done_jobs}) {
       for (const ComparedObject& object : *objects) state_.made_of[object.node->origin].push_back(&object);
     }
-    for (const std::string& value : input.replace) state_.replaced_pods.push_back(value.substr(value.find('/') + 1));
     for (const ClusterName& cluster : input.clusters) wanted_.emplace(cluster.kind, cluster.name);
   }
 
@@ -100,6 +100,7 @@ class RolloutPlanner {
     add_turn(Component::zookeeper, true);
     add_cleanup();
     finish_restarts(input_, state_);
+    add_late_waits();
     guard_rollbacks();
     return std::move(state_.out);
   }
@@ -122,6 +123,7 @@ class RolloutPlanner {
         change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
       }
       state_.changes.emplace(&after, change);
+      state_.is_installing = state_.is_installing || (before == nullptr && is_workload(after));
       if (after.node->role == Role::size_job) {
         group.has_size_job = true;
       } else {
@@ -131,9 +133,9 @@ class RolloutPlanner {
     for (const ComparedObject* set : workloads_) {
       if (set->node->component == Component::zookeeper && doubts_stored_size(*set, state_)) group_of(*set->node).has_size_job = true;
     }
-    // The other zones wait for a stalled one, so that one gets the change first.
+    // The other zones wait for one that has a pod down, so that one gets the change first.
     for (Group& group : groups_) {
-      std::ranges::stable_partition(group.workloads, [&](const Change& change) { return state_.live.is_stalled(*change.after); });
+      std::ranges::stable_partition(group.workloads, [&](const Change& change) { return state_.live.has_down_pod(*change.after); });
     }
   }
 
@@ -300,26 +302,61 @@ class RolloutPlanner {
     if (members > replicas_of(set).value_or(1)) add_left_claims(set, members, state_);
   }
 
-  // Waits for an earlier rollout of a workload that this plan does not change, so that no later component changes before it is complete.
+  // Handles a workload that this plan does not change. Later components change only after its rollout or its resize.
   void finish_rollout(const ComparedObject& workload) {
     const std::string state = state_.changes.contains(&workload) ? std::string() : state_.live.unsettled(workload);
     // A restart has its own checks, and it can be the fix for pods that are not ready.
     const bool only_restarts = state_.restarts.contains(&workload) && !state_.live.is_between_revisions(workload);
     if (state.empty() || only_restarts || !state_.changed.insert(&workload).second) return;
+    if (!delays_others(workload, state_) && !is_resizing(workload)) {
+      state_.late_waits.push_back(&workload);
+      return;
+    }
+    const std::int64_t replicas = replicas_of(workload).value_or(1);
+    const bool is_rolling_out = state_.live.is_rolling_out(workload);
+    Stage stage = wait_stage(workload, is_rolling_out ? "Finish the previous rollout of " : "Wait for ");
+    const bool deletes_pods = updates_on_delete(workload.tree);
+    if (is_rolling_out && is_ordered(workload) && !deletes_pods) stage.actions.push_back(steps::delete_broken(workload, replicas));
+    if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
+    (is_rolling_out ? add_rollout_gate : add_gate)(workload, replicas_of(workload), stage);
+    gate_rollout(workload, state_, stage);
+    await_terminating_pod(workload, stage);
+    state_.out.stages.push_back(std::move(stage));
+  }
+
+  // The members that remain must have all data before the PVCs of the others are deleted.
+  [[nodiscard]] bool is_resizing(const ComparedObject& workload) const {
+    if (workload.node->component != Component::zookeeper) return false;
+    const std::int64_t members = desired_replicas(workload.tree);
+    return doubts_stored_size(workload, state_) || state_.live.pods_with_claims(workload, members) > members;
+  }
+
+  [[nodiscard]] Stage wait_stage(const ComparedObject& workload, std::string_view verb) const {
     const Component component = stage_component(*workload.node);
     Stage stage;
     stage.component = component_text(component);
-    stage.title = "Finish the previous rollout of " + group_title(component, *workload.node->origin) + ": " + state;
-    const std::int64_t replicas = replicas_of(workload).value_or(1);
-    if (workload.kind == "StatefulSet" && state_.live.is_between_revisions(workload)) protect_deleted_claims(workload, state_);
-    if (is_ordered(workload)) stage.actions.push_back(steps::delete_broken(workload, replicas));
-    if (state_.live.lacks_claims(workload)) stage.gates.push_back(steps::replace_pods(workload, replicas, steps::PodOrder::first_first));
-    const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
-    add_gate(workload, strategy == nullptr || !(*strategy == Value("OnDelete")), replicas_of(workload), stage);
-    for (const ReadyPods& peer : awaited_peers(workload, state_)) require_ready(workload, peer, stage);
-    if (state_.live.has_terminating_pod(workload))
-      stage.gates.push_back(steps::none_missing(workload.namespace_, {workload.name, replicas, true}));
-    state_.out.stages.push_back(std::move(stage));
+    stage.title = concat({verb, group_title(component, *workload.node->origin), ": ", state_.live.unsettled(workload)});
+    return stage;
+  }
+
+  // The status of a StatefulSet counts such a pod as ready.
+  void await_terminating_pod(const ComparedObject& workload, Stage& stage) const {
+    if (state_.live.has_terminating_pod(workload) && !updates_on_delete(workload.tree))
+      stage.gates.push_back(steps::none_missing(workload.namespace_, {workload.name, replicas_of(workload).value_or(0), true}));
+  }
+
+  void add_late_waits() {
+    for (const ComparedObject* workload : std::exchange(state_.late_waits, {})) {
+      if (state_.out.accepts_missing_pods) {
+        state_.out.notes.push_back(
+            concat({"With missing-pods, this plan does not wait for ", title_of(*workload), ": ", state_.live.unsettled(*workload), "."}));
+        continue;
+      }
+      Stage stage = wait_stage(*workload, "Wait for ");
+      add_gate(*workload, replicas_of(*workload), stage);
+      await_terminating_pod(*workload, stage);
+      state_.out.stages.push_back(std::move(stage));
+    }
   }
 
   void add_cleanup() {
@@ -343,6 +380,7 @@ class RolloutPlanner {
       stage.actions.push_back(has_pods(object) ? steps::remove_with_pods(*object) : steps::remove(*object));
       if (is_bookies(*object) && !has_pods(object)) stage.actions.back().preconditions.replicas = {0};
     }
+    if (stage.risk != Risk::none) add_late_waits();  // Those pods can be the replacement of a deleted workload.
     if (!stage.actions.empty()) state_.out.stages.push_back(std::move(stage));
   }
 
@@ -358,19 +396,6 @@ class RolloutPlanner {
   bool left_out_ = false;
 };
 
-// A workload that is being deleted must be created again. That step waits for the deletion.
-void omit_terminating(RolloutInput& input, const LiveState& live) {
-  for (const ComparedObject& workload : input.after) {
-    const ComparedObject* same = is_workload(workload) ? live.find(workload) : nullptr;
-    if (same == nullptr || !is_being_deleted(same->tree)) continue;
-    const auto is_same = [&](const ComparedObject& object) { return object_key(object) == object_key(workload); };
-    std::erase_if(input.before, is_same);
-    std::erase_if(input.state, is_same);
-    std::erase_if(input.differences, [&](const ObjectDifference& one) { return is_same(one.object); });
-    input.differences.push_back({ChangeKind::added, workload, {}, {}});
-  }
-}
-
 }  // namespace
 
 void compare_again(const ComparedObject& before, const ComparedObject& after, std::vector<ObjectDifference>& differences) {
@@ -385,12 +410,15 @@ Stages rollout(const RolloutInput& input) {
   const LiveState live(input.state);
   Stages out;
   RolloutInput rest = input;
+  out.accepts_missing_pods = std::ranges::count(input.accepted, kAcceptMissingPods) > 0;
   omit_terminating(rest, live);
+  const std::vector<ComparedObject> stopped = omit_moved_stores(rest);
   add_replacements(rest, live, out);
   const std::vector<Stage> after_bookies = abandon_changes(rest, live, out);
   const RolloutInput placement = postpone_bookie_placement(rest, live);
   out = RolloutPlanner(rest).plan(std::move(out), after_bookies);
   if (!placement.differences.empty()) out = RolloutPlanner(placement).plan(std::move(out), {});
+  stop_moved_stores(stopped, out);
   // Only the first expectation of an object describes the state in which a script starts.
   std::set<std::string> expected;
   std::erase_if(out.expected, [&](const Expected& one) { return !expected.insert(object_key(named_object(one.object))).second; });

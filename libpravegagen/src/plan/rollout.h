@@ -22,6 +22,7 @@ struct RolloutInput {
   std::vector<std::string> restart;           // The values of --restart.
   std::vector<std::string> replace;           // The values of --replace.
   std::vector<std::string> accepted;          // The values of --accept.
+  std::vector<ClusterName> moved_storage;     // The PravegaClusters whose data is at another location after the plan.
 };
 
 // Replaces the difference of one object after a planning step has changed one of its sides.

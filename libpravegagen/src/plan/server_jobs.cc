@@ -32,9 +32,6 @@ constexpr std::string_view kShellSettings =
 constexpr std::string_view kLedgerFunctions =
 #include "shell/bookie-ledgers.sh.inc"
     ;
-constexpr std::string_view kAwaitReplication =
-#include "shell/bookie-await-replication.sh.inc"
-    ;
 constexpr std::string_view kDrainBookie =
 #include "shell/bookie-drain.sh.inc"
     ;
@@ -156,11 +153,6 @@ bool is_created_before(const ComparedObject& one, const ComparedObject& other) {
 bool runs_apache_image(const ComparedObject& bookies) {
   const ImageName image = parse_image(std::string(server_container(bookies)->text_at("image")));
   return is_apache_bookkeeper(image.repository, image.tag);
-}
-
-ComparedObject await_replication_job(const ComparedObject& set) {
-  return script_job(
-      set, {}, {"copies", names::kBookieCopiesJob, shell_script(kAwaitReplication, {{"__SETTINGS__\n", std::string(kShellSettings)}})});
 }
 
 ComparedObject recovery_delay_job(const ComparedObject& set, std::string_view seconds) {

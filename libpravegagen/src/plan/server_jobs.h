@@ -43,8 +43,6 @@ struct ServerPod {
 
 [[nodiscard]] bool runs_apache_image(const ComparedObject& bookies);
 
-// Waits until no ledger is under-replicated.
-[[nodiscard]] ComparedObject await_replication_job(const ComparedObject& set);
 // Stores lostBookieRecoveryDelay in ZooKeeper.
 [[nodiscard]] ComparedObject recovery_delay_job(const ComparedObject& set, std::string_view seconds);
 [[nodiscard]] bool stores_recovery_delay(const ComparedObject& job, std::string_view seconds);

@@ -20,6 +20,7 @@
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "plan/pod_checks.h"
 
 namespace pvg {
 
@@ -178,6 +179,11 @@ class TeardownPlanner {
       out_.stages.push_back(std::move(stage));
       return;
     }
+    const auto is_deleted_claim = [&](const Action& action) {
+      const ComparedObject* claim = live_.find(named_object(action.object));
+      return claim != nullptr && is_being_deleted(claim->tree);
+    };
+    if (std::ranges::any_of(stage.actions, is_deleted_claim)) return;  // The note would be false.
     out_.notes.push_back(
         "The PersistentVolumeClaims and the metadata in ZooKeeper are kept; to delete both, pass --delete-data. Data on ephemeral storage "
         "is lost. If all data is on persistent storage, applying the same input again restores the cluster.");
@@ -280,6 +286,26 @@ void update_records(const TeardownInput& input, const std::vector<ComparedObject
   actions.insert(actions.begin(), patches.begin(), patches.end());
 }
 
+void protect_kept_data(const TeardownInput& input, const std::vector<ComparedObject>& live, Stages& out) {
+  RolloutInput stop;
+  stop.before = input.objects;
+  stop.state = live;
+  stop.accepted = input.accepted;
+  const LiveState state(live);
+  add_pod_checks(stop, state, out);
+  for (const ComparedObject& set : input.objects) {
+    check_finished(set, state, out);
+    const bool is_accepted = std::ranges::count(input.accepted, code_text(Code::unfinished_change) + "=" + title_of(set)) > 0;
+    if (is_bookies(set) && !is_accepted)
+      out.expected.push_back({.object = reference_of(set), .states = {}, .claim_labels = at(set.tree, {"spec", "selector", "matchLabels"})});
+  }
+  std::erase_if(out.blockers, [&](const Blocker& blocker) {
+    const bool is_accepted = std::ranges::count(input.accepted, blocker.name()) > 0;
+    if (is_accepted) out.notes.push_back(accepted_note(blocker.object, blocker.message));
+    return is_accepted;
+  });
+}
+
 }  // namespace
 
 Stages teardown(TeardownInput input) {
@@ -295,6 +321,7 @@ Stages teardown(TeardownInput input) {
     const Standing standing = ownership.of(object);
     (standing == Standing::foreign || standing == Standing::conflict ? foreign : rest).push_back(object);
   }
+  if (out.blockers.empty() && !input.delete_data) protect_kept_data(input, rest, out);
   if (!out.stages.empty()) update_records(input, rest, out.stages);
   protect_foreign_objects(foreign, rendered, live, out);
   if (!out.blockers.empty()) out.stages.clear();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <map>
 
 #include "change/comparison.h"
 #include "change/stored_config.h"
@@ -13,6 +14,9 @@
 #include "plan/references.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "plan/bookie_removal.h"
+#include "plan/server_jobs.h"
+#include "health/server_settings.h"
 
 namespace pvg {
 
@@ -148,6 +152,29 @@ std::string still_used_key(const ComparedObject& servers) { return code_text(Cod
 
 std::string unproven_note(const ComparedObject& object) {
   return title_of(object) + " is kept, because it lacks the labels of this cluster.";
+}
+
+void check_finished(const ComparedObject& set, const LiveState& live, Stages& out) {
+  if (!is_bookies(set) || (live.find(set) == nullptr && change::workload_pods(set, live.index()).empty())) return;
+  const auto block = [&](const std::string& cause) {
+    out.blockers.push_back({Risk::data_loss, Code::unfinished_change, title_of(set), {}, cause + ", so the cluster could not start again",
+                            "finish the change with `pravegagen apply` first"});
+  };
+  std::int64_t bookies = 0;
+  for (ServerPod pod{set, 0}; pod.ordinal < live.pods_with_claims(set, desired_replicas(set.tree)); ++pod.ordinal) {
+    if (is_retired(pod, live)) return block(pod.name() + " is decommissioned, but it still has PVCs");
+    if (live.has_claim(set, "ledger", pod.ordinal)) ++bookies;
+  }
+  // The input can lack the new volume, so the names of the PVCs decide.
+  std::map<std::string_view, std::int64_t> added;
+  for (const ComparedObject& claim : live.objects()) {
+    const std::string_view volume = std::string_view(claim.name).substr(0, claim.name.rfind("-" + set.name + "-"));
+    const bool is_ledger_claim = claim.kind == "PersistentVolumeClaim" && claim.namespace_ == set.namespace_ && volume.starts_with("ledger-");
+    if (is_ledger_claim && change::has_numbered_name(claim, concat({volume, "-", set.name})) && change::has_selector_labels(claim, set)) ++added[volume];
+  }
+  for (const auto& [volume, count] : added) {
+    if (count < bookies) return block(concat({"only some bookies have the new volume ", volume}));
+  }
 }
 
 std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& out) {

@@ -6,11 +6,15 @@
 
 #include "compare/ownership.h"
 #include "plan/teardown.h"
+#include "health/live_state.h"
 
 namespace pvg {
 
 // Removes the objects that must remain from the input. Returns a plan with only blockers and notes.
 [[nodiscard]] Stages check_teardown(TeardownInput& input, const Ownership& ownership);
+
+// Adds a blocker if the bookies of a StatefulSet could not start on their PVCs again, because a change is unfinished.
+void check_finished(const ComparedObject& set, const LiveState& live, Stages& out);
 
 // Returns the metadata that may be deleted. It adds a note for a cluster that has never run, and a blocker if it has used other metadata.
 [[nodiscard]] std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& out);

@@ -106,7 +106,8 @@ class Recorder {
       if (!holder.name.empty()) patch_record(holder, change::ledgers_annotation(data.config), data.config.ledger_path.value, after);
     }
     // Programs expect a stage to end with its wait.
-    if (!after.empty() && !last->gates.empty()) after.emplace_back(last->gates.back()).is_irreversible = false;
+    const bool ends_with_wait = !last->gates.empty() && !last->gates.back().is<op::Change>();
+    if (!after.empty() && ends_with_wait) after.emplace_back(last->gates.back()).is_irreversible = false;
     std::vector<Action>& end = last->gates.empty() ? last->actions : last->gates;
     end.insert(end.end(), after.begin(), after.end());
   }

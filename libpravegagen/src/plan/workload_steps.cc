@@ -9,6 +9,7 @@
 #include "resources/object_names.h"
 #include "resources/version.h"
 #include "text/trim.h"
+#include "operations/live_fields.h"
 
 namespace pvg {
 
@@ -126,15 +127,19 @@ bool is_ordered(const ComparedObject& workload) {
   return workload.kind == "StatefulSet" && (policy == nullptr || !(*policy == Value("Parallel")));
 }
 
-void add_gate(const ComparedObject& workload, bool updates_itself, std::optional<std::int64_t> replicas, Stage& stage) {
-  const Value* strategy = member_at(workload.tree, "spec.updateStrategy.type");
-  const bool on_delete = strategy != nullptr && strategy->is_string() && strategy->string() == "OnDelete";
-  if (on_delete && (!updates_itself || replicas.value_or(0) > 0)) {
-    stage.gates.push_back(steps::replace_pods(workload, replicas.value_or(1), steps::PodOrder::last_first));
-  } else {
-    stage.gates.push_back(steps::rolled_out(workload));
-    if (replicas) stage.gates.back().preconditions.replicas = {*replicas};
+// `kubectl rollout status` rejects the strategy OnDelete.
+void add_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage) {
+  if (updates_on_delete(workload.tree)) {
+    stage.gates.push_back(steps::none_missing(workload.namespace_, {workload.name, replicas.value_or(0), true}));
+    return;
   }
+  stage.gates.push_back(steps::rolled_out(workload));
+  if (replicas) stage.gates.back().preconditions.replicas = {*replicas};
+}
+
+void add_rollout_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage) {
+  if (!updates_on_delete(workload.tree)) return add_gate(workload, replicas, stage);
+  stage.gates.push_back(steps::replace_pods(workload, replicas.value_or(1), steps::PodOrder::last_first));
 }
 
 Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const std::string& subject) {

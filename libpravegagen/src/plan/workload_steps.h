@@ -34,7 +34,10 @@ void grow_claims(const ComparedObject& workload, const WorkloadChange& what, Sta
 void take_down(const ComparedObject& workload, const WorkloadChange& what, Stage& stage);
 // Whether its controller waits for each pod before it replaces the next.
 [[nodiscard]] bool is_ordered(const ComparedObject& workload);
-void add_gate(const ComparedObject& workload, bool updates_itself, std::optional<std::int64_t> replicas, Stage& stage);
+// Waits for the pods of a workload, and stops none.
+void add_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage);
+// Replaces the outdated pods of a StatefulSet with the update strategy OnDelete. For other workloads, it waits for their controller.
+void add_rollout_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage);
 // Takes away the claims of members that left, the last first, when there were so many: the others have all that these had. One that did not
 // hear that it is out would not start on its old volume.
 [[nodiscard]] Stage left_claims(const ComparedObject& ensemble, std::int64_t members, const std::string& subject);

@@ -37,6 +37,14 @@ std::string selection_words(const ObjectRef& kind, const op::Delete& deletion) {
   return out;
 }
 
+bool calls(std::string_view code, std::string_view function) {
+  constexpr std::string_view kEndsOfWord = " ;)\n";
+  for (std::size_t at = code.find(function); at != std::string_view::npos; at = code.find(function, at + 1)) {
+    if (code.substr(at + function.size(), 1).find_first_of(kEndsOfWord) == 0) return true;
+  }
+  return false;
+}
+
 class ActionText {
  public:
   ActionText(const Action& action, std::string& called)
@@ -68,10 +76,24 @@ class ActionText {
     return out;
   }
 
+  // Defines the function that runs before the deletion of each pod. Its argument is the pod's name.
+  void define_stop_checks() {
+    const Preconditions& required = action_.preconditions;
+    std::vector<std::string> checks;
+    for (const NeededServers& needed : required.needed_servers) {
+      checks.push_back(call("has_needed_servers") + " \"$1\"" + quoted_words({needed.namespace_, std::to_string(needed.count)}));
+      for (const std::string& set : needed.sets) checks.back() += quoted_words({set});
+    }
+    if (required.keeps_claims) checks.push_back(call("claims_intact") + " \"pod/$1\"");
+    if (required.ready_copies) checks.push_back(call("has_copies") + " \"$1\" " + std::to_string(*required.ready_copies));
+    command_ += concat({"may_stop() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});
+  }
+
   void replace_pods(std::string_view order) {
     const Preconditions& required = action_.preconditions;
-    guarded("replace_pods", {object_.name, order, boolean_word(required.keeps_claims),
-                             required.asks_servers ? std::to_string(required.ensemble_size.value_or(0)) : ""});
+    define_preconditions();
+    define_stop_checks();
+    poll("replace_pods", {object_.name, order, required.asks_servers ? std::to_string(required.ensemble_size.value_or(0)) : ""});
     command_ += required_sets();
     show({"get", "pods"});
   }
@@ -97,7 +119,10 @@ class ActionText {
       checks.push_back(call("has_at_most", {"statefulset/" + pod->set, ordinal}));
       if (object_.kind == "PersistentVolumeClaim") checks.push_back(call("is_absent", {concat({"pod/", pod->set, "-", ordinal})}));
     }
-    if (required.asks_servers && !action_.is<op::ReplacePods>() && !action_.is<op::Restart>())
+    const bool checks_each_pod = action_.is<op::ReplacePods>() || (action_.is<op::Restart>() && object_.kind == "StatefulSet");
+    // delete_selected sets the variable `name`.
+    if (required.keeps_claims && !checks_each_pod) checks.push_back(call("claims_intact") + (object_.name.empty() ? " \"$name\"" : quoted_words({name_})));
+    if (required.asks_servers && !checks_each_pod)
       checks.push_back(call("servers_serve", {object_.kind == "Pod" ? object_.name : ""}) + required_sets());
     command_ = concat({"preconditions() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});
   }
@@ -201,7 +226,8 @@ class ActionText {
   void print(const op::ReplacePods& one) { replace_pods(one.first == 0 ? "ascending" : "descending"); }
 
   void print(const op::DeleteBrokenPods& /*one*/) {
-    poll("delete_broken_pods", {object_.name, boolean_word(action_.preconditions.keeps_claims)});
+    define_stop_checks();
+    poll("delete_broken_pods", {object_.name});
     show({"get", "pods"});
   }
 
@@ -294,6 +320,11 @@ std::string deleted_claims(const Action& action) {
 }
 
 std::string Printer::command(const Expected& expected) {
+  if (!expected.claim_labels.is_null()) {
+    called_ += "require_finished ";
+    return concat({"ns=", scripts::quoted(expected.object.namespace_), " require_finished",
+                   quoted_words({expected.object.name, selector_text(expected.claim_labels)})});
+  }
   if (expected.states.empty()) {
     if (called_.find("require_ours") == std::string::npos) called_ += "require_ours ";
     return concat({"ns=", scripts::quoted(expected.object.namespace_), " require_ours", quoted_words({name_of(expected.object)})});
@@ -312,10 +343,10 @@ std::string Printer::functions() const {
   const char* end = kFunctions.data() + kFunctions.size();
   for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
     if (line->empty() || line->front() < 'a' || line->front() > 'z') continue;
-    const std::string name = concat({line->substr(0, line->find('(')), " "});
+    const std::string_view name = line->substr(0, line->find('('));
     const std::string_view text(line->data(), static_cast<std::size_t>(end - line->data()));
     end = line->data();
-    if (called_.find(name) != std::string::npos || out.find(name) != std::string::npos) out.insert(0, concat({trim(text), "\n"}));
+    if (calls(called_, name) || calls(out, name)) out.insert(0, concat({trim(text), "\n"}));
   }
   return out;
 }

@@ -39,14 +39,17 @@ std::vector<std::string> Acknowledgments::used() const {
   return out;
 }
 
-// A user can set missing-pods first and try several fixes, so it lasts until all pods are ready.
-Value Acknowledgments::record(const Value& matched, bool is_done) const {
+// A user can set missing-pods first and try several fixes, so it outlasts an edit.
+Value Acknowledgments::record(const Value& matched, bool is_done, bool has_recovered) const {
   Value out = Value(Value::Map());
   for (const Member& one : members(states_)) {
     const std::string_view key = acknowledged_key(one.key);
-    const bool is_needed =
-        !one.value.string().empty() || (key == kAcceptMissingPods ? is_done : std::ranges::count(items(matched), Value(key)) > 0);
-    if (is_needed) out.set(one.key, is_done || one.value.string() == kUsedAcknowledgment ? kUsedAcknowledgment : std::string_view(digest_));
+    const bool is_needed = !one.value.string().empty() || std::ranges::count(items(matched), Value(key)) > 0;
+    if (one.value.string() == kUsedAcknowledgment || (key == kAcceptMissingPods ? has_recovered : is_needed && is_done)) {
+      out.set(one.key, kUsedAcknowledgment);
+    } else if (is_needed) {
+      out.set(one.key, digest_);
+    }
   }
   return out;
 }

@@ -20,7 +20,8 @@ class Acknowledgments {
   // Returns the values that no longer apply.
   [[nodiscard]] std::vector<std::string> used() const;
   // Returns the new record. `matched` are the values that a plan has needed, and `is_done` means that the cluster matches the input.
-  [[nodiscard]] Value record(const Value& matched, bool is_done) const;
+  // `has_recovered` means that missing-pods has served its purpose.
+  [[nodiscard]] Value record(const Value& matched, bool is_done, bool has_recovered) const;
 
  private:
   std::string digest_;

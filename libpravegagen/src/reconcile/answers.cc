@@ -15,6 +15,7 @@
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
 #include "value/reader.h"
+#include "value/json_writer.h"
 
 namespace pvg::reconcile {
 
@@ -23,6 +24,8 @@ namespace {
 constexpr std::int64_t kUnauthorized = 401;
 constexpr std::int64_t kForbidden = 403;
 constexpr std::int64_t kNotFound = 404;
+constexpr std::int64_t kMethodNotAllowed = 405;
+constexpr std::int64_t kNotImplemented = 501;
 
 Value read_value(std::string id, const Read& request) {
   Value out = Value::map({{"id", std::move(id)}, {"apiVersion", request.api_version}, {"kind", request.kind}});
@@ -100,7 +103,7 @@ void Answers::read(const Read& request, Snapshot& snapshot) {
 health::Reply Answers::query(std::string_view namespace_, const health::Query& query, Snapshot& snapshot) const {
   constexpr std::size_t kDigestLength = 12;
   const Read pod{kPodKind.api_version, kPodKind.kind, namespace_, query.pod};
-  std::string id = concat({read_id(pod), "/query-", checksum(join(query.command, " ")).substr(0, kDigestLength)});
+  std::string id = concat({read_id(pod), "/query-", checksum(compact_json(query_value(query))).substr(0, kDigestLength)});
   const auto found = answers_.find(id);
   if (found == answers_.end()) {
     snapshot.missing.push_back(read_value(std::move(id), pod));
@@ -114,7 +117,10 @@ health::Reply Answers::query(std::string_view namespace_, const health::Query& q
   const Value answer = documents.empty() ? Value() : std::move(documents.front().root);
   if (at(answer, "output").is_string()) return {std::string(answer.text_at("output"))};
   const std::string_view message = answer.text_at("message");
-  return {.error = message.empty() ? "the client does not support queries" : masked_message(message)};
+  if (answer.text_at("kind") != "Status") return {.error = "the client does not support queries", .is_unavailable = true};
+  const std::int64_t code = integer_at(answer, {"code"});
+  return {.error = message.empty() ? "the query has failed" : masked_message(message),
+          .is_unavailable = code == kForbidden || code == kMethodNotAllowed || code == kNotImplemented || health::is_denial(message)};
 }
 
 // A client that ignores the selectors returns each object several times.

@@ -46,7 +46,37 @@ std::string differing_object(const ObjectDifference& difference) {
   return concat({title_of(difference.object), " (", details, difference.fields.size() > kMostFields ? " and more)" : ")"});
 }
 
+// Returns a digest for each workload or Service that a risky stage writes or stops. It does not depend on the replica count.
+Value::List affected_objects(const Plan& plan, const std::vector<ComparedObject>& rendered) {
+  const ObjectIndex index(rendered);
+  Value::List out;
+  for (const Stage& stage : plan.stages.stages) {
+    for (const std::vector<Action>* actions : {&stage.actions, &stage.gates}) {
+      for (const Action& action : *actions) {
+        const ComparedObject name = named_object(action.object);
+        if (stage.risk == Risk::none || (!is_workload(name) && name.kind != "Service")) continue;
+        const ComparedObject* object = index.find(name);
+        const Value spec = object == nullptr ? Value() : at(object->tree, "spec");
+        const Value digest = checksum(title_of(name) + compact_json(is_workload(name) ? at(spec, "template") : spec)).substr(0, 12);
+        if (std::ranges::count(std::as_const(out), digest) == 0) out.push_back(digest);
+      }
+    }
+  }
+  return out;
+}
+
 }  // namespace
+
+bool is_still_pending(const Plan& plan, const std::vector<ComparedObject>& rendered, const Value& record) {
+  const Value::List& pending = items(at(record, "pending"));
+  if (pending.empty()) return false;
+  const Value::List affected = affected_objects(plan, rendered);
+  return std::ranges::any_of(affected, [&](const Value& digest) { return std::ranges::count(pending, digest) > 0; });
+}
+
+void set_pending(const Plan& plan, const std::vector<ComparedObject>& rendered, Value& record) {
+  record.set("pending", affected_objects(plan, rendered));
+}
 
 std::string missing_approval(const Plan& plan, std::string_view rendered_digest, const std::vector<std::string>& given, Value& record) {
   std::vector<std::string> stages;
@@ -69,7 +99,8 @@ std::string missing_approval(const Plan& plan, std::string_view rendered_digest,
   std::string objects;
   for (const ObjectDifference& difference : plan.differences) objects += (objects.empty() ? ": " : "; ") + differing_object(difference);
   return concat(
-      {"No spec has changed, but the cluster differs from the rendered objects, for example after a manual change or an operator upgrade",
+      {"The cluster differs from the rendered objects in a way that no spec has requested, for example after a manual change or an "
+       "operator upgrade",
        objects, ". These stages need approval: ", join(stages, "; "),
        ". To start them, set the annotation pravegagen.io/approve=", digest});
 }

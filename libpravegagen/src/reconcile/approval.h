@@ -16,4 +16,9 @@ namespace pvg::reconcile {
 [[nodiscard]] std::string missing_approval(const Plan& plan, std::string_view rendered_digest, const std::vector<std::string>& given,
                                            Value& record);
 
+// While an approval is missing, the record's member `pending` lists the affected objects. An edit of a spec consents only to the objects
+// whose manifest it changes, so this returns whether the plan still affects one of the others.
+[[nodiscard]] bool is_still_pending(const Plan& plan, const std::vector<ComparedObject>& rendered, const Value& record);
+void set_pending(const Plan& plan, const std::vector<ComparedObject>& rendered, Value& record);
+
 }  // namespace pvg::reconcile

@@ -71,6 +71,8 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
   step.components.emplace_back(step.action.text_at("component"));
   for (const execution::Task& task : plan.tasks()) step.components.emplace_back(task.stage.text_at("component"));
   step.waited_seconds = last.idle_seconds;
+  const std::string_view way_out = last.awaits_missing_pod ? ". To continue anyway, add missing-pods to the option accept" : "";
+  step.awaits_missing_pod = last.awaits_missing_pod;
   switch (last.verdict) {
     case Verdict::finished:
     case Verdict::outdated: return std::nullopt;
@@ -78,6 +80,7 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
       step.state = State::write;
       for (const execution::Write& write : last.writes) step.writes.push_back(request_value(write));
       if (!last.detail.empty()) step.message += ". " + last.detail;
+      step.warning = last.detail;
       break;
     case Verdict::wait:
       step.state = State::wait;
@@ -86,7 +89,7 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
     case Verdict::stalled:
       step.reason = "Timeout";
       step.message +=
-          concat({". ", last.detail, ". There has been no progress for ", std::to_string(seen.policy.stall_seconds / 60), " minutes"});
+          concat({". ", last.detail, ". There has been no progress for ", std::to_string(seen.policy.stall_seconds / 60), " minutes", way_out});
       break;
     case Verdict::failed:
       step.reason = "JobFailed";

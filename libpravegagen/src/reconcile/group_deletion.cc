@@ -88,16 +88,36 @@ std::optional<NextStep> tear_down(GroupPass& pass, const std::vector<std::string
   return out;
 }
 
+// Returns why the deletion of a resource that keeps its data would destroy some of it, if it would.
+std::string threat_to_kept_data(const GroupPass& pass, const Value& resource) {
+  const ComparedObject* set = holder_of_deleted_claims(resource, pass.space.objects);
+  if (set == nullptr) return {};
+  std::vector<std::string> accepted;
+  acknowledgments_of(pass, accepted);
+  const std::string key = code_text(Code::terminating_claims) + "=" + title_of(*set);
+  if (std::ranges::count(accepted, key) > 0) return {};
+  return concat({title_of(*set),
+                 " has PVCs that are being deleted, and stopping its pods would destroy their data. To continue, set "
+                 "persistentVolumeReclaimPolicy: Retain on their PersistentVolumes, and then set pravegagen.io/accept=",
+                 key});
+}
+
 }  // namespace
 
 NextStep delete_members(GroupPass& pass) {
   if (std::string obstacle = deletion_obstacle(pass.group); !obstacle.empty()) return blocked_step("DeletionBlocked", std::move(obstacle));
   std::vector<std::string> titles;
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
-    if (is_being_deleted(pass.group[i].resource) && deletes_data(pass.group, i)) titles.push_back(resource_title(pass.group[i].resource));
+    const Value& resource = pass.group[i].resource;
+    if (!is_being_deleted(resource)) continue;
+    if (deletes_data(pass.group, i)) {
+      titles.push_back(resource_title(resource));
+    } else if (std::string threat = threat_to_kept_data(pass, resource); !threat.empty()) {
+      return blocked_step("DeletionBlocked", std::move(threat));
+    }
   }
   std::optional<NextStep> out = titles.empty() ? std::nullopt : tear_down(pass, titles);
-  return out ? std::move(*out) : NextStep{.state = State::write, .writes = finalizer_writes(pass.group, true)};
+  return out ? std::move(*out) : NextStep{.state = State::write, .writes = finalizer_writes(pass.group, pass.space.objects, true)};
 }
 
 }  // namespace pvg::reconcile

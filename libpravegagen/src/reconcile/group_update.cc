@@ -158,6 +158,22 @@ std::optional<NextStep> await_bookie_health(const GroupPass& pass, const std::ve
   return std::nullopt;
 }
 
+bool are_all_ready(const GroupPass& pass, NextStep step) {
+  step.serving = members(at(pass.health, "resources"));
+  return std::ranges::all_of(pass.group, [&](const GroupMember& member) {
+    return is_condition_true(Value::map({{"status", resource_status(member.resource, step, *pass.own, pass.space.now)}}), "Ready");
+  });
+}
+
+std::string way_out(const std::vector<Acknowledgments>& acknowledgments) {
+  for (const Acknowledgments& one : acknowledgments) {
+    for (const std::string& value : one.used()) {
+      if (value.starts_with(kAcceptMissingPods)) return used_acknowledgment_text(value);
+    }
+  }
+  return "If the pod or its server stays down, the annotation pravegagen.io/accept=missing-pods continues the plan";
+}
+
 // Returns the new status.pravegagen of a member.
 Value record_for(const GroupPass& pass, const GroupMember& member, const std::vector<ComparedObject>& rendered, const NextStep& step,
                  bool is_settled, const Value& handled) {
@@ -255,12 +271,15 @@ NextStep update_group(GroupPass& pass) {
     }
     return with_repairs(std::move(out));
   }
+  if (!out.warning.empty()) out.events.push_back(event_about(pass.group.front().resource, "Warning", "ServersNotQueried", out.warning));
+  if (out.awaits_missing_pod) out.message += ". " + way_out(acknowledgments);
+  const bool has_recovered = out.state == State::done && !options.accepted.empty() && are_all_ready(pass, out);
   for (std::size_t i = 0; i < pass.group.size(); ++i) {
     const GroupMember& member = pass.group[i];
     const bool is_new = !has_record(member);
     const Value handled = handled_requests(member.resource, requests[i], is_new || restarts.empty(), is_new || out.has_replaced_pods);
     pass.records.push_back(record_for(pass, member, rendered, out, is_settled, handled));
-    const Value accepted = acknowledgments[i].record(at(out.plan, "accepted"), out.state == State::done);
+    const Value accepted = acknowledgments[i].record(at(out.plan, "accepted"), out.state == State::done, has_recovered);
     pass.records.back().set("accepted", accepted);
     for (const Member& one : members(accepted)) {
       if (out.state == State::done && at(recorded(member.resource, "accepted"), one.key) != one.value)

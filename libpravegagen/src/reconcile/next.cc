@@ -16,6 +16,8 @@
 #include "reconcile/tolerance.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
+#include "execution/conditions.h"
+#include "compare/ownership.h"
 
 namespace pvg {
 
@@ -116,6 +118,12 @@ class Stepper {
     });
   }
 
+  [[nodiscard]] bool has_unobserved_workload() const {
+    return std::ranges::any_of(input_.seen.live, [](const ComparedObject& object) {
+      return is_workload(object) && has_our_marks(object.tree) && !is_met(execution::check_observed(object.tree));
+    });
+  }
+
   std::optional<NextStep> continue_plan() {
     std::optional<NextStep> out = reconcile::continue_plan(plan_, input_.seen, outcome_);
     if (outcome_.verdict == execution::Verdict::finished) progress_.set("finished", true);
@@ -147,6 +155,7 @@ class Stepper {
       }
     }
     const bool has_restart = has_requests() || has_marked_workload();
+    const std::vector<ComparedObject> rendered = input_.rendered;
     PreviousState state = live_state(input_.seen.live, std::move(input_.rendered), options, diagnostics_);
     if (diagnostics_.has_errors()) return {};
     Plan plan{filled_differences(state.before, state.after)};
@@ -165,7 +174,15 @@ class Stepper {
     const auto restarts_pods = [](const ObjectDifference& one) { return is_workload(one.object) || one.object.kind == "Certificate"; };
     const bool is_requested = (has_restart && std::ranges::none_of(plan.differences, restarts_pods)) ||
                               (input_.approves_bookie_count && only_scales_bookies(plan));
-    NextStep out = users.is_complete() ? first_step(plan, input_.requires_approval && !is_requested) : incomplete_step(std::move(users));
+    if (!users.is_complete()) return incomplete_step(std::move(users));
+    const bool is_unrequested = input_.requires_approval || reconcile::is_still_pending(plan, rendered, input_.approval);
+    NextStep out = first_step(plan, is_unrequested && !is_requested);
+    if (out.reason == "ApprovalRequired") {
+      // After an edit, the objects that it has changed need no approval of their own.
+      if (input_.requires_approval) reconcile::set_pending(plan, rendered, input_.approval);
+    } else if (plan.stages.blockers.empty() && !(is_unrequested && is_requested) && input_.approval.is_map()) {
+      input_.approval.erase("pending");
+    }
     if (out.state == State::done) out.message = std::move(tolerated.description);
     out.plan = plan_value(plan);
     return out;
@@ -189,6 +206,9 @@ class Stepper {
     }
     std::string request =
         requires_approval ? reconcile::missing_approval(planned, rendered_digest_, input_.approvals, input_.approval) : "";
+    // Until its controller has seen a change, the status of a workload does not show whether its pods are outdated.
+    if (!request.empty() && planned.differences.empty() && has_unobserved_workload())
+      return {.state = State::wait, .reason = "Updating", .message = "Kubernetes has not started to roll out the change"};
     if (!request.empty()) return {.state = State::blocked, .reason = "ApprovalRequired", .message = std::move(request)};
     progress_.set("planned", input_.seen.now);
     plan_.start(plan);

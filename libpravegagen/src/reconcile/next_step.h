@@ -31,6 +31,8 @@ struct NextStep {
   bool is_stalled = false;      // The operator has reported the condition Stalled.
   Value serving = {};           // Only in the operator: the condition Serving of each resource (server_health.h).
   std::string failed_job = {};  // The name of the Job that blocks the plan.
+  bool awaits_missing_pod = false;  // The value missing-pods would end the wait.
+  std::string warning = {};         // The writes rely on the readiness of pods instead of a query.
   bool has_replaced_pods = false;   // The stages of the option `replace` are complete.
   Value tolerated = {};             // The digests of the tolerated differences (tolerance.h).
   Value approval = {};              // The record of the last approval (approval.h).

@@ -13,6 +13,8 @@
 #include "reconcile/resource_status.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "health/live_state.h"
+#include "change/volumes.h"
 
 namespace pvg::reconcile {
 
@@ -93,6 +95,21 @@ bool shows_operator_mode(const ComparedObject& object, const Value& resource) {
   const bool is_store =
       object.kind == "StatefulSet" && object.name.starts_with(name) && labels.text_at("component") == "pravega-segmentstore";
   return labels.text_at("pravega_cluster") == name && (is_store || object.name == concat({name, "-pravega-controller"}));
+}
+
+// In operator mode, the volumeClaimTemplates name the resource as their owner, so Kubernetes would delete a new PVC with the resource.
+bool expects_owned_claims(const Value& resource, const std::vector<ComparedObject>& objects) {
+  const auto is_owner = [&](const Value& owner) { return owner.text_at("uid") == metadata_text(resource, "uid"); };
+  for (const ComparedObject& set : objects) {
+    for (const Value& claim : items(at(set.tree, {"spec", "volumeClaimTemplates"}))) {
+      if (std::ranges::none_of(items(at(claim, {"metadata", "ownerReferences"})), is_owner)) continue;
+      const LiveState live(objects);
+      for (std::int64_t i = 0; i < std::max(desired_replicas(resource), desired_replicas(set.tree)); ++i) {
+        if (!live.has_claim(set, metadata_text(claim, "name"), i)) return true;
+      }
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -271,6 +288,26 @@ std::string deletion_obstacle(const ResourceGroup& group) {
   return {};
 }
 
+const ComparedObject* holder_of_deleted_claims(const Value& resource, const std::vector<ComparedObject>& objects) {
+  const auto is_deleted_claim = [](const ComparedObject& one) {
+    return one.kind == "PersistentVolumeClaim" && is_being_deleted(one.tree) && !change::is_blank_claim(one);
+  };
+  if (std::ranges::none_of(objects, is_deleted_claim)) return nullptr;
+  const ObjectIndex index(objects);
+  for (const ComparedObject& set : objects) {
+    if (set.kind != "StatefulSet" || controller_reference(set.tree).text_at("uid") != metadata_text(resource, "uid")) continue;
+    for (const ComparedObject* pod : change::workload_pods(set, index)) {
+      if (is_being_deleted(pod->tree) || at(pod->tree, {"spec", "nodeName"}).is_null()) continue;
+      for (const Value& volume : items(at(pod->tree, {"spec", "volumes"}))) {
+        const std::string name(at(volume, "persistentVolumeClaim").text_at("claimName"));
+        const ComparedObject* claim = index.find(named_object({"v1", "PersistentVolumeClaim", set.namespace_, name}));
+        if (claim != nullptr && is_deleted_claim(*claim)) return &set;
+      }
+    }
+  }
+  return nullptr;
+}
+
 Value::List release_claims(const ResourceGroup& group, const std::vector<ComparedObject>& claims) {
   Value::List out;
   for (const ComparedObject& claim : claims) {
@@ -285,19 +322,22 @@ Value::List release_claims(const ResourceGroup& group, const std::vector<Compare
 
 // Every member has the finalizer, because the removal of the metadata needs ZooKeeper even if ZooKeeper keeps its own data. Clients come
 // first, because they cannot be rendered without their servers.
-Value::List finalizer_writes(const ResourceGroup& group, bool of_deleted_members) {
+Value::List finalizer_writes(const ResourceGroup& group, const std::vector<ComparedObject>& objects, bool of_deleted_members) {
   bool is_needed = false;
   for (std::size_t i = 0; i < group.size(); ++i) is_needed = is_needed || (!of_deleted_members && deletes_data(group, i));
   Value::List out;
   for (std::size_t i = group.size(); i-- > 0;) {
     const Value& resource = group[i].resource;
     if (is_being_deleted(resource) != of_deleted_members) continue;
-    if (!has_upstream_finalizer(resource) && has_data_finalizer(resource) == is_needed) continue;
+    const bool keeps_claims = !of_deleted_members && !is_needed && (expects_owned_claims(resource, objects) || holder_of_deleted_claims(resource, objects) != nullptr);
+    const bool is_current = has_data_finalizer(resource) == is_needed && has_claims_finalizer(resource) == keeps_claims;
+    if (is_current && !has_upstream_finalizer(resource)) continue;
     Value::List names = items(at(resource, {"metadata", "finalizers"}));
     erase_if(names, [](const Value& name) {
-      return !name.is_string() || name.string() == kDataFinalizer || name.string().starts_with(kOperatorFinalizer);
+      return !name.is_string() || name.string() == kDataFinalizer || name.string() == kClaimsFinalizer || name.string().starts_with(kOperatorFinalizer);
     });
     if (is_needed) names.push_back(kDataFinalizer);
+    if (keeps_claims) names.push_back(kClaimsFinalizer);
     out.push_back(metadata_write(resource, "finalizers", std::move(names)));
   }
   return out;

@@ -49,6 +49,9 @@ void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<Compare
 
 // Returns the patches that replace the upstream finalizers with ours, or with none. They change either the members that are being deleted
 // or the other ones.
-[[nodiscard]] Value::List finalizer_writes(const ResourceGroup& group, bool of_deleted_members);
+[[nodiscard]] Value::List finalizer_writes(const ResourceGroup& group, const std::vector<ComparedObject>& objects, bool of_deleted_members);
+
+// Returns a StatefulSet of the resource whose pods keep Kubernetes from completing the deletion of a PVC with data, or nullptr.
+[[nodiscard]] const ComparedObject* holder_of_deleted_claims(const Value& resource, const std::vector<ComparedObject>& objects);
 
 }  // namespace pvg::reconcile

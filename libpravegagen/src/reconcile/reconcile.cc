@@ -45,8 +45,8 @@ Value namespace_steps(const std::vector<Source>& sources, std::size_t input_coun
   }
   std::vector<Value> resources;
   for (const ComparedObject& object : std::exchange(snapshot.objects, {})) {
-    const bool is_released = is_being_deleted(object.tree) && !has_data_finalizer(object.tree) && !has_upstream_finalizer(object.tree);
-    if (!is_released) resources.push_back(object.tree);
+    const bool has_finalizer = has_data_finalizer(object.tree) || has_claims_finalizer(object.tree) || has_upstream_finalizer(object.tree);
+    if (has_finalizer || !is_being_deleted(object.tree)) resources.push_back(object.tree);
   }
   if (!resources.empty()) {
     answers.read({kRenderConfigVersion, kRenderConfigKind, name}, snapshot);

@@ -114,7 +114,9 @@ class Repairs {
   }
 
   [[nodiscard]] bool can_create(const ComparedObject& object) const {
-    if (can_precede_plan(object)) return is_settled_ || !entry_of(object).is_null();
+    // A new segment store needs its own external Service.
+    const bool serves_new_pod = awaits_approval() && object.node->role == Role::external_service;
+    if (can_precede_plan(object)) return is_settled_ || serves_new_pod || !entry_of(object).is_null();
     if (!has_run(object)) return false;
     if (!is_workload(object)) return true;
     const std::int64_t count = desired_replicas(object.tree);
@@ -157,11 +159,27 @@ class Repairs {
     return to;
   }
 
-  // A scale-up that changes nothing else need not wait for another component. ZooKeeper must store its new size first.
-  [[nodiscard]] bool can_grow(const ComparedObject& workload, std::int64_t count) const {
+  [[nodiscard]] bool awaits_approval() const { return step_.reason == "ApprovalRequired"; }
+
+  // ZooKeeper must store its new size before it grows. Operator mode has no Job for that, so it waits for the plan.
+  bool has_stored_size(const ComparedObject& ensemble) {
+    const auto job = std::ranges::find_if(rendered_, [&](const ComparedObject& one) {
+      return one.node->origin == ensemble.node->origin && one.node->role == Role::size_job;
+    });
+    if (job == rendered_.end()) return false;
+    const ComparedObject* same = live_.find(*job);
+    if (same == nullptr) perform(*job, steps::apply({&*job}), "Started " + title_of(*job));
+    return same != nullptr && is_condition_true(same->tree, "Complete");
+  }
+
+  // While the plan waits for an approval, new pods get the running template and ConfigMaps. A scale-up that changes nothing else also
+  // need not wait for the rollout of another component.
+  bool can_grow(const ComparedObject& workload, std::int64_t count) {
     const Node& node = *workload.node;
+    if (live_.pods_with_claims(workload, count) > count) return false;
+    if (awaits_approval()) return node.component != Component::zookeeper || has_stored_size(workload);
     if (step_.state != State::wait || step_.components.empty() || step_.components.front() == component_text(node.component)) return false;
-    if (node.component == Component::zookeeper || live_.pods_with_claims(workload, count) > count) return false;
+    if (node.component == Component::zookeeper) return false;
     return std::ranges::all_of(rendered_, [&](const ComparedObject& other) {
       const bool is_needed =
           other.node->origin == node.origin && other.node->component == node.component && other.kind != "PodDisruptionBudget";

@@ -100,6 +100,7 @@ std::vector<std::string> annotation_values(const ResourceGroup& group, std::stri
 
 bool has_upstream_finalizer(const Value& resource) { return has_finalizer_with_prefix(resource, kOperatorFinalizer); }
 bool has_data_finalizer(const Value& resource) { return has_finalizer_with_prefix(resource, kDataFinalizer); }
+bool has_claims_finalizer(const Value& resource) { return has_finalizer_with_prefix(resource, kClaimsFinalizer); }
 
 Value input_document(const Value& resource) {
   Value metadata;

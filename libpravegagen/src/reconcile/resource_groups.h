@@ -15,6 +15,8 @@ inline constexpr std::string_view kAnnotationPrefix = "pravegagen.io/";
 // The value of this annotation on a PVC is the resource that used it in operator mode.
 inline constexpr std::string_view kOperatorModeMark = "operator-mode";
 inline constexpr std::string_view kDataFinalizer = "pravegagen.io/delete-data";
+// It delays the deletion of a resource until its new PVCs no longer name it as their owner.
+inline constexpr std::string_view kClaimsFinalizer = "pravegagen.io/keep-data";
 
 struct GroupMember {
   Value resource;
@@ -43,6 +45,7 @@ using ResourceGroup = std::vector<GroupMember>;
 
 [[nodiscard]] bool has_upstream_finalizer(const Value& resource);
 [[nodiscard]] bool has_data_finalizer(const Value& resource);
+[[nodiscard]] bool has_claims_finalizer(const Value& resource);
 
 // Returns the resource as a user would write it, without the fields that only an operator acts on.
 [[nodiscard]] Value input_document(const Value& resource);

@@ -21,11 +21,14 @@ void observe_into(const ComparedObject& object, ObservedObjects& objects) {
   if (std::optional<ObservedObject> observed = observed_object(object)) objects.insert_or_assign(object_key(object), std::move(*observed));
 }
 
-std::vector<health::Server> ready_servers(const ClusterName& cluster, const std::vector<ComparedObject>& live,
+// The log of a segment store also explains why its pod is not ready.
+std::vector<health::Server> queried_servers(const ClusterName& cluster, const std::vector<ComparedObject>& live,
                                           const ObservedObjects& objects) {
   std::vector<health::Server> out;
   for (const ComparedObject& pod : live) {
-    const auto found = pod.kind == "Pod" && is_pod_ready(pod.tree) ? objects.find(object_key(pod)) : objects.end();
+    const bool is_running = at(pod.tree, "status").text_at("phase") == "Running" && !is_being_deleted(pod.tree) && !is_stuck(pod.tree);
+    const bool can_answer = is_pod_ready(pod.tree) || (is_running && queried_component(cluster) == Component::segment_store);
+    const auto found = pod.kind == "Pod" && can_answer ? objects.find(object_key(pod)) : objects.end();
     if (found == objects.end() || !found->second.pod || found->second.cluster.name != cluster.name) continue;
     if (found->second.component == queried_component(cluster))
       out.push_back({pod.name, std::string(at(pod.tree, "spec").text_at("subdomain"))});
@@ -74,7 +77,7 @@ Value::List update_health(GroupPass& pass, const Run& run) {
     const Value& resource = member.resource;
     const ClusterName cluster{std::string(resource.text_at("kind")), std::string(pass.space.name),
                               std::string(metadata_text(resource, "name"))};
-    const health::Health health = ask_servers(queried_component(cluster), ready_servers(cluster, live, objects), ask);
+    const health::Health health = ask_servers(queried_component(cluster), queried_servers(cluster, live, objects), ask);
     has_answers = has_answers || health.is_reachable;
     problems[resource_title(resource)] = health.problem;
     for (const Value& document : health_documents(cluster, health)) {

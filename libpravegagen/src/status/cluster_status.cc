@@ -39,6 +39,13 @@ struct Members {
   bool has_writable_bookies = false;  // The bookies have confirmed that enough of them are writable.
 };
 
+// Returns how many pods of the servers do not return without a user.
+std::int64_t blocked_pods(const Members& members) {
+  return std::ranges::count_if(members.objects, [](const ObservedObject* one) {
+    return one->pod && (!one->pod->is_ready || one->pod->is_going) && std::ranges::count(one->troubles, Weight::blocks, &Trouble::weight) > 0;
+  });
+}
+
 class Judge {
  public:
   Judge(const ClusterName& cluster, const Members& members) : members_(members) { out_.cluster = cluster; }
@@ -61,6 +68,7 @@ class Judge {
       if (!object->workload || object->component != Component::zookeeper) continue;
       add_held_up_members(*object);
       check_quorum(*object);
+      check_leaders(*object);
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
     out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
@@ -191,14 +199,32 @@ class Judge {
   }
 
   void check_quorum(const ObservedObject& set) {
+    const std::int64_t wanted = set.workload->wanted;
     const std::int64_t voters = count_servers(health::State::serving);
-    if (count_servers(health::State::down) == 0 || voters * 2 > set.workload->wanted) return;
+    const auto is_held_up = [](const Finding& one) { return one.trouble.reason == "HeldUp"; };
+    const std::int64_t blocked = blocked_pods(members_) + std::ranges::count_if(out_.findings, is_held_up);
+    const bool cannot_recover = blocked > 0 && (wanted - blocked) * 2 <= wanted;
+    if (voters * 2 > wanted || (count_servers(health::State::down) == 0 && !cannot_recover)) return;
     // Members that still start are ready without a quorum, because the next pod would otherwise not be created.
-    const bool is_complete = set.workload->ready >= set.workload->wanted;
+    const bool is_complete = set.workload->ready >= wanted;
+    const std::string cause = cannot_recover ? concat({std::to_string(blocked), " of ", std::to_string(wanted), " members cannot start"})
+                                             : concat({std::to_string(voters), " of ", std::to_string(wanted), " members vote"});
     find(title_of(set.kind, set.name),
-         {is_complete ? Weight::blocks : Weight::waits, "NoQuorum",
-          concat({std::to_string(voters), " of ", std::to_string(set.workload->wanted),
-                  " members vote, so ZooKeeper serves no client; check that the members can resolve and reach each other"})});
+         {is_complete || cannot_recover ? Weight::blocks : Weight::waits, "NoQuorum",
+          concat({cause, ", so ZooKeeper serves no client; ",
+                  cannot_recover ? "fix their pods first" : "check that the members can resolve and reach each other"})});
+  }
+
+  void check_leaders(const ObservedObject& set) {
+    std::vector<std::string> leaders;
+    for (const ObservedObject* one : members_.objects) {
+      if (one->is_leader) leaders.push_back(one->name);
+    }
+    if (leaders.size() < 2) return;
+    find(title_of(set.kind, set.name),
+         {Weight::blocks, "SeveralLeaders",
+          listed(std::move(leaders)) + " lead separate ensembles, so clients see different data; stop no other member, and see "
+                                       "\"ZooKeeper has two leaders\" in the manual"});
   }
 
   void judge_writes() {
@@ -209,8 +235,8 @@ class Judge {
       const std::string& reason = finding.trouble.reason;
       const bool is_storage_full =
           servers == Component::segment_store && reason == "VolumeFull" && finding.trouble.weight == Weight::blocks;
-      if (reason != "NoQuorum" && reason != "TooFewWritableBookies" && !reason.starts_with("SegmentContainer") && !is_storage_full)
-        continue;
+      const bool has_too_few_servers = reason == "NoQuorum" || reason == "SeveralLeaders" || reason == "TooFewWritableBookies";
+      if (!has_too_few_servers && !reason.starts_with("SegmentContainer") && !is_storage_full) continue;
       out_.writes = {false, reason, finding.object + ": " + finding.trouble.message};
       return;
     }
@@ -277,6 +303,19 @@ class Judge {
     return {};
   }
 
+  // An admission webhook can change the tag in a pod, so a pod of the current revision has the version of its workload.
+  [[nodiscard]] std::string_view version_of_pod(const ObservedObject& pod) const {
+    for (const ObservedObject* object : members_.objects) {
+      if (!object->workload || object->component != pod.component || !object->workload->is_seen) continue;
+      const ObservedWorkload& workload = *object->workload;
+      // The status of a Deployment has no revision.
+      const bool is_current = object->kind == "Deployment" ? workload.current > 0 && workload.updated >= workload.current
+                                                           : !workload.revision.empty() && pod.pod->revision == workload.revision;
+      if (is_current) return workload.version;
+    }
+    return pod.pod->version;
+  }
+
   // The operators upgrade segment stores before controllers, and say which of them they are at.
   void compare_versions() {
     Condition upgrading{"Upgrading"};
@@ -286,10 +325,11 @@ class Judge {
       if (wanted.empty()) continue;
       if (out_.current_version.empty()) out_.current_version = wanted;
       for (const ObservedObject* object : members_.objects) {
-        if (!object->pod || object->pod->is_going || object->component != one.component || object->pod->version == wanted) continue;
-        if (upgrading.holds || object->pod->version.empty()) continue;
+        if (!object->pod || object->pod->is_going || object->component != one.component) continue;
+        const std::string_view version = version_of_pod(*object);
+        if (upgrading.holds || version.empty() || version == wanted) continue;
         upgrading = {"Upgrading", true, std::string(upgrade_reason(one.component)), std::to_string(one.updated)};
-        out_.current_version = object->pod->version;
+        out_.current_version = version;
         out_.target_version = wanted;
       }
     }
@@ -317,7 +357,7 @@ class Judge {
   // What makes the operators give up: util.IsPodFaulty of pravega-operator, of a pod with the new version.
   [[nodiscard]] Condition failed_upgrade() const {
     for (const ObservedObject* object : members_.objects) {
-      if (!object->pod || object->pod->version != out_.target_version) continue;
+      if (!object->pod || version_of_pod(*object) != out_.target_version) continue;
       for (const Trouble& trouble : object->troubles) {
         if (trouble.reason != "CrashLoopBackOff" && trouble.reason != "ImagePullBackOff") continue;
         return {"Error", true, "UpgradeFailed", "pod " + object->name + " update failed because of " + trouble.reason};
@@ -373,12 +413,13 @@ void check_writable_bookies(Members& bookies, std::map<Key, Members>& clusters) 
     service = object->service;
   }
   const std::int64_t writable = (*health)->data->writable_bookies.value_or(std::max<std::int64_t>(possible, 0));
+  const std::int64_t blocked = blocked_pods(bookies);
   const auto judge = [&](std::int64_t needed, Members& cluster) {
     cluster.has_writable_bookies = writable >= needed;
     if (cluster.has_writable_bookies) return;
     cluster.shared.push_back(
         {title_of(name.kind, name.name),
-         {possible < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",
+         {possible - blocked < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",
           concat({"writable bookies: ", std::to_string(writable), ", but a ledger needs ", std::to_string(needed),
                   possible < needed ? "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"
                                     : "; writes resume when the stopped bookies are back"})}});

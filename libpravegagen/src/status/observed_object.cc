@@ -172,7 +172,8 @@ void add_container_trouble(const Value& container, std::vector<Trouble>& out) {
     const std::string_view cause = text_at(container, "state.terminated.reason");
     out.push_back(
         {Weight::blocks, std::string(cause), name + ": " + ended(container, "state.terminated"), cause == "Error" ? kIfDataInvalid : ""});
-  } else if (number_at(container, "lastState.terminated.exitCode") != 0) {
+  } else if (member_at(container, "lastState.terminated") != nullptr) {
+    // A bookie also exits with code 0 after a failure.
     out.push_back({Weight::note, "Restarted",
                    concat({name, ": restarts: ", std::to_string(number_at(container, "restartCount")), "; ",
                            ended(container, "lastState.terminated"), " at ", text_at(container, "lastState.terminated.finishedAt")})});
@@ -200,12 +201,6 @@ bool has_unusable_volume(const Value& scheduled) {
       {"volume node affinity", "PersistentVolume's node affinity", "no available volume zone", "non-existent p", "is being deleted"});
   return std::any_of(kPhrases.begin(), kPhrases.end(),
                      [&](std::string_view phrase) { return scheduled.text_at("message").find(phrase) != std::string_view::npos; });
-}
-
-// When a node stops responding, Kubernetes marks its pods as not ready, but nothing updates the state of their containers.
-bool is_on_lost_node(const Value& tree) {
-  const Value* ready = condition(tree, "Ready");
-  return is(ready, "False") && ready->text_at("reason").empty() && is(condition(tree, "ContainersReady"), "True");
 }
 
 std::vector<Trouble> pod_troubles(const Value& tree) {

@@ -85,6 +85,7 @@ struct ObservedObject {
   std::optional<ObservedPod> pod;
   std::optional<DataHealth> data;
   health::State state = health::State::unknown;  // The state of a pod's server.
+  bool is_leader = false;                        // The ZooKeeper member leads an ensemble.
   std::string uid;
   Awaited awaited = Awaited::nothing;
   std::optional<FailedCreate> failed_create;

@@ -10,6 +10,7 @@
 #include "operations/live_fields.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
+#include "health/segment_store_log.h"
 
 namespace pvg {
 
@@ -66,6 +67,13 @@ void observe_crash_log(std::string_view log, ObservedObject& pod) {
                "the volumes belong to another BookKeeper instance than the one in ZooKeeper; keep them, and restore ZooKeeper's volumes"},
               pod);
   }
+  // The member cannot load a snapshot or a transaction that it has written under a higher limit (BinaryInputArchive.checkLength).
+  if (pod.component == Component::zookeeper && has_phrase(log, "Unreasonable length")) {
+    add_cause({Weight::blocks, "MaxBufferTooLow",
+               "the member's data has a record that exceeds jute.maxbuffer; keep the volume, and raise -Djute.maxbuffer in "
+               "SERVER_JVMFLAGS to its previous value"},
+              pod);
+  }
   const std::size_t error =
       std::min({log.find("No space left on device"), log.find("Disk quota exceeded"), log.find("NoWritableLedgerDirException")});
   if (error == std::string_view::npos) return;
@@ -103,10 +111,13 @@ void observe_disk_usage(std::string_view table, ObservedObject& pod) {
 
 void observe_state(std::string_view state, std::string_view detail, ObservedObject& pod) {
   using health::State;
-  for (const State one : {State::serving, State::read_only, State::starting, State::failing, State::down}) {
+  for (const State one : {State::serving, State::read_only, State::starting, State::failing, State::offline, State::hidden, State::down}) {
     if (state == state_text(one)) pod.state = one;
   }
   if (pod.state == State::failing) pod.troubles.push_back({Weight::blocks, "SegmentContainerFailing", std::string(detail)});
+  if (pod.state == State::offline) pod.troubles.push_back({Weight::blocks, "SegmentContainerOffline", std::string(detail)});
+  if (pod.state == State::hidden && pod.pod && pod.pod->is_ready)
+    pod.troubles.push_back({Weight::note, "DataHealthUnknown", concat({"cannot check the segment containers: ", detail})});
   if (pod.state == State::starting) pod.troubles.push_back({Weight::waits, "SegmentContainerStarting", std::string(detail)});
   if (pod.state != State::down) return;
   pod.troubles.push_back(
@@ -125,11 +136,12 @@ void observe_failed_flushes(std::int64_t count, ObservedObject& pod) {
 }
 
 void observe_server_report(const Value& report, ObservedObject& pod) {
-  if (const std::string_view error = report.text_at("error"); !error.empty()) {
+  if (const std::string_view error = report.text_at("error"); !error.empty() && pod.pod && pod.pod->is_ready) {
     const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
     pod.troubles.push_back({Weight::note, "DataHealthUnknown", concat({"cannot check the ", subject, ": ", error})});
   }
   if (report.find("state") != nullptr) observe_state(report.text_at("state"), report.text_at("detail"), pod);
+  pod.is_leader = pod.is_leader || at(report, "leader") == Value(true);
   observe_disk_usage(report.text_at("diskUsage"), pod);
   if (pod.component != Component::segment_store) {
     observe_crash_log(report.text_at("log"), pod);
@@ -137,7 +149,7 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
   }
   if (const std::string_view log = report.text_at("log"); !log.empty()) {
     health::Server store{pod.name};
-    read_segment_containers(log, store);
+    read_segment_containers(log, log, store);
     observe_state(state_text(store.state), store.detail, pod);
     observe_failed_flushes(store.failed_flushes, pod);
   }
@@ -205,6 +217,7 @@ Value::List health_documents(const ClusterName& cluster, const health::Health& h
       Value& report = add("ServerHealth", server.pod);
       report.set("state", state_text(server.state));
       report.set("detail", server.detail);
+      if (server.is_leader) report.set("leader", true);
       if (server.failed_flushes > 0) report.set("failedFlushes", server.failed_flushes);
     } else if (component == Component::segment_store) {
       add("ServerHealth", server.pod).set("error", server.detail);

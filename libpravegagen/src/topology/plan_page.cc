@@ -83,11 +83,18 @@ std::string cluster_heading(const Topology& topology) {
   return {};
 }
 
-std::string impact_badge(const Stage& stage) {
-  const Risk risk = std::max(stage.risk, stage.has_irreversible_action() ? Risk::irreversible
-                                         : stage.pauses_clients          ? Risk::rolling
-                                                                         : Risk::none);
-  return tagged("span class=\"badge " + risk_class(risk) + "\"", stage.impact());
+// Orders the labels of the stages, and selects their color.
+Risk shown_risk(const Stage& stage) {
+  return std::max(stage.risk, stage.has_irreversible_action() ? Risk::irreversible : stage.pauses_clients ? Risk::rolling : Risk::none);
+}
+
+std::string impact_badge(const Stage& stage) { return tagged("span class=\"badge " + risk_class(shown_risk(stage)) + "\"", stage.impact()); }
+
+std::string highest_impact(const Stage& stage) {
+  const bool has_irreversible_step = stage.has_irreversible_action() && stage.risk < Risk::irreversible;
+  std::string meaning(kRiskMeanings[std::min(static_cast<std::size_t>(stage.risk), kRiskMeanings.size() - 1)]);
+  if (stage.risk == Risk::none && stage.pauses_clients) meaning += " Clients pause while segment containers move.";
+  return concat({impact_badge(stage), " ", meaning, has_irreversible_step ? " One step cannot be undone." : ""});
 }
 
 std::string changed_components(const Topology& topology) {
@@ -120,14 +127,16 @@ std::string section_links(const ReviewedPlan& plan) {
 std::string verdict_header(const ReviewedPlan& plan, const Topology& topology) {
   const Stages& stages = plan.stages;
   Risk risk = plan.accepts_data_loss ? Risk::data_loss : Risk::none;
-  for (const Stage& stage : stages.stages) risk = std::max(risk, stage.risk);
+  const auto worst = std::ranges::max_element(stages.stages, {}, [](const Stage& one) { return std::pair(shown_risk(one), one.risk); });
+  if (worst != stages.stages.end()) risk = std::max(risk, shown_risk(*worst));
   for (const Blocker& blocker : stages.blockers) risk = std::max(risk, blocker.risk);
   std::string out = tagged("h1", cluster_heading(topology) + verdict_title(stages));
   if (!stages.blockers.empty()) {
     out += tagged("p", risk_badge(risk) + " No stage can run until every problem is resolved.");
-  } else if (!stages.stages.empty() || plan.accepts_data_loss) {
-    const std::size_t meaning = std::min(static_cast<std::size_t>(risk), kRiskMeanings.size() - 1);
-    out += tagged("p", "Highest risk: " + risk_badge(risk) + " " + std::string(kRiskMeanings[meaning]));
+  } else if (plan.accepts_data_loss) {
+    out += tagged("p", concat({"Highest risk: ", risk_badge(risk), " ", kRiskMeanings.back()}));
+  } else if (worst != stages.stages.end()) {
+    out += tagged("p", "Highest risk: " + highest_impact(*worst));
   }
   return tagged("header class=\"" + risk_class(risk) + "\"", out + changed_components(topology) + section_links(plan)) + "\n";
 }

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 import yaml
 from cluster.gateway import Gateway
+from cluster.pods import PodFault
 from faults import FaultyCluster, FaultyKubectl
 
 ZOOKEEPER = "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: zk}\nspec: {replicas: 3}\n"
@@ -209,7 +210,7 @@ class ApplyTest(unittest.TestCase):
             self.assertIn("timed out after 2s", self.expect(1, "apply", "--timeout=2s")[1])
         self.kubectl.hangs, self.cluster.holds_pods = False, True
         errors = self.expect(1, "apply", "--timeout=5s")[1]
-        self.assertIn("timed out after 5s\nTo continue, run the same command again.", errors)
+        self.assertRegex(errors, r"timed out after 5s\nThe plan was waiting: Pods up-to-date: .*\n.*run the same command again")
         self.cluster.holds_pods = False
         self.expect(0, "apply")
         self.assert_up_to_date()
@@ -222,7 +223,7 @@ class ApplyTest(unittest.TestCase):
                 assert process.stderr
                 self.assertIn("    Pods up-to-date: 1 of 3\n", iter(process.stderr.readline, ""))
                 process.send_signal(number)
-                self.assertIn("interrupted\nTo continue, run the same command again.", process.stderr.read())
+                self.assertRegex(process.stderr.read(), r"(?s)interrupted\n.*run the same command again")
             self.assertEqual(process.returncode, -number)
 
     def run_with_kills(self, *words: str) -> None:
@@ -315,8 +316,9 @@ class ApplyTest(unittest.TestCase):
 
     def test_hook_uses_an_acknowledgment_once(self) -> None:
         self.hook(0, {}, "replicas: 3")
+        self.cluster.pod_faults.append(PodFault("zk-2", "CrashLoopBackOff"))
+        self.cluster.fail_pod("zk-2", 0)
         for tick_time, value, code in ((3000, "missing-pods", 0), (4000, "missing-pods", 1), (4000, "missing-pods@2", 0)):
-            self.cluster.fail_pod("zk-0")
             log = self.hook(code, {"accept": value}, f"config: {{tickTime: {tick_time}}}")
             self.assertEqual("has been used" in log, bool(code), log)
 

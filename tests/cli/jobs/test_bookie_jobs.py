@@ -93,8 +93,6 @@ class Formats:
         self.job("check", 1, "PVG1915: 1 ledger(s) can have entries with no surviving replica: 0\n", writable=self.bookies(B))
         self.job("check", 1, f"is running as bookie {OWN}", writable=self.recorded["bookies"])
         self.assertIn(f"copy: recover -f {OWN}\n", self.job("retire", 0, f"Deleted the cookie of {OWN}"))
-        self.job("copies", 0, OWN, {"underreplicated-1/underreplicated": self.recorded["replicated"]},
-                 underreplicated=self.recorded["under-replicated"])
 
     def test_corrupted_ledgers(self):
         for pattern, replacement in (("LedgerMetadata", "Metadata"), (r".*ledgerID: 0.*\n|ledgerId=0, ", ""), (r"(?m)^INFO List\w+ ", "12:00 "),
@@ -104,7 +102,6 @@ class Formats:
 
     def test_corrupted_lists(self):
         self.job("check", 1, "cannot parse", writable=self.recorded["bookies"].replace(f"BookieID:{OWN}", f"ID:{OWN}"))
-        self.job("copies", 1, "cannot parse", underreplicated=self.recorded["under-replicated"].replace("Missing", "Absent"))
 
 
 @pytest.mark.sampled
@@ -133,13 +130,10 @@ class Queries(JobTest):
     def test_version_4_9_can_only_be_upgraded(self):
         old = recording("4.9.2")
         self.job("drain", 1, "Upgrade the bookies", {"cookies.exit": "255"}, cookies=old["cookies"])
-        self.job("copies", 0, "No ledger is under-replicated", underreplicated=old["replicated"])
-        self.job("copies", 1, "has not re-replicated", underreplicated=f"{old['replicated']}8\n\tMissingReplica : {OWN}\n")
 
     def test_silence_is_an_error(self):
         self.job("check", 1, "cannot parse", ledgers="")
         self.job("check", 1, "cannot parse", read_only=self.recorded["no-ledgers"])
-        self.job("copies", 1, "cannot parse", underreplicated="")
         self.job("check", 1, "no cookie of any bookie", cookies=self.bookies())
 
     def test_error_with_exit_code_0(self):
@@ -149,12 +143,6 @@ class Queries(JobTest):
         for old, new in (("ackQuorumSize", "acks"), ("lastEntryId=9", "lastEntryId=Optional[9]"), ("Size=2, write", "Size=3, write"), (OWN, f"<{OWN}>")):
             with self.subTest(old):
                 self.job("check", 1, "cannot parse", ledgers=self.recorded["ledgers"].replace(old, new))
-
-    def test_progress_extends_the_wait_for_replication(self):
-        text = self.recorded["under-replicated"]
-        finished = {"underreplicated-4/underreplicated": self.recorded["replicated"]}
-        self.job("copies", 1, "for 15 minutes", finished, underreplicated=text)
-        self.job("copies", 0, "No ledger", finished | {"underreplicated-2/underreplicated": text}, underreplicated=text + text.replace(OWN, B))
 
 
 class Replacement(JobTest):

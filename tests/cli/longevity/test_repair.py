@@ -39,21 +39,19 @@ class Repair(unittest.TestCase):
     def test_crash_looping_bookies_are_updated_first(self):
         self.assertEqual(len(self.stages(CHANGE)), 1)
         self.crash()
-        repair, rest = self.stages({**CHANGE, **sizes(journal="20Gi")})
-        (held,) = [one for action in repair["actions"] for one in action.get("manifests", []) if one["kind"] == "StatefulSet"]
+        (stage,) = self.stages({**CHANGE, **sizes(journal="20Gi")})
+        (held,) = [one for action in stage["actions"] for one in action.get("manifests", []) if one["kind"] == "StatefulSet"]
         self.assertEqual(held["spec"]["updateStrategy"], {"type": "OnDelete"})
-        self.assertNotIn("20Gi", json.dumps(held))
-        self.assertIn("journal-bk-bookie-1", json.dumps(repair))
-        self.assertNotIn("Job/", json.dumps(repair))
-        self.assertIn("Job/bk-bookie-copies", json.dumps(rest))
+        self.assertIn("journal-bk-bookie-1", json.dumps(stage["actions"]))
+        self.assertNotRegex(json.dumps(stage["actions"]), "Job/|noneMissing|readyPods")
+        self.assertEqual(stage["gates"][0]["operation"], "replacePods")
 
     def test_interrupted_repair_continues(self):
         self.live[BOOKIES]["spec"]["updateStrategy"] = {"type": "OnDelete"}
         self.live[BOOKIES]["status"].update(updateRevision="b", updatedReplicas=1)
-        (rest,) = self.stages({})
-        self.assertEqual((rest["risk"], rest["actions"][0]["until"]), ("rolling", "noneMissing"))
         self.crash()
-        self.assertIn("crash-looping", self.stages({})[0]["title"])
+        (rest,) = self.stages({})
+        self.assertEqual((rest["risk"], rest["gates"][0]["operation"]), ("rolling", "replacePods"))
 
     def test_full_volume_is_named_and_never_replaced(self):
         self.crash()

@@ -87,6 +87,7 @@ def known_changes():
     yield spec(ZK, "config/additionalConfig/dataLogDir", "/data/log"), "PVG1903", "dataLoss"
     yield spec(ZK, "persistence/dataLogVolumeClaimTemplate", {}), "PVG1903", "dataLoss"
     yield spec(ZK, "pod/nodeSelector", {"topology.kubernetes.io/zone": "b"}), "PVG1920", "uncertain"
+    yield spec(ZK, "pod/env", [{"name": "SERVER_JVMFLAGS", "value": "-Djute.maxbuffer=65536"}]), "PVG1924", "uncertain"
     yield spec(ZK, "storageType", "ephemeral"), "PVG1902", "dataLoss"
     yield spec(ZK, "replicas", 3), "PVG1905", "prefersPlan"
     yield spec(ZK, "replicas", 1), "PVG1905", "forbidden"

@@ -120,8 +120,7 @@ def remove_bookie(site):
     site.recorded["no-ledgers"] = site.shell("listledgers -m")
     site.write_ledger(2, 2)
     site.start_bookie("bk-bookie-1-7")
-    for name, command in (("ledgers", "listledgers -m"), ("bookies", "listbookies -rw"), ("no-bookies", "listbookies -ro"),
-                          ("replicated", "listunderreplicated -printmissingreplica")):
+    for name, command in (("ledgers", "listledgers -m"), ("bookies", "listbookies -rw"), ("no-bookies", "listbookies -ro")):
         site.recorded[name] = site.shell(command)
     site.job("drain", 0, "Copying 1 ledger(s)")
     if site.version != "4.14.1":
@@ -131,23 +130,20 @@ def remove_bookie(site):
     # No spare bookie exists for this ledger, so it remains under-replicated.
     site.write_ledger(3, 1)
     departing.terminate()
-    site.recorded["under-replicated"] = site.wait_for("listunderreplicated -printmissingreplica", DEPARTING)
+    site.wait_for("listunderreplicated -printmissingreplica", DEPARTING)
     site.recorded["cookies"] = site.shell("listbookies -a")
-    site.job("copies", 1, "has not re-replicated")
     site.job("check", 1, "PVG1915: 1 ledger(s)")
     site.shell("deleteledger -f -l 1")
     site.job("decommission", 0, "No ledger lists")
     site.job("retire", 0, f"Deleted the cookie of {DEPARTING}")
     site.job("retire", 0, "No ledger lists")
     site.job("restore", 1, "has no cookie")
-    site.job("copies", 0, "No ledger is under-replicated")
     site.job("recovery-delay", 0, "")
 
 
 def reject_old_version(site):
-    site.recorded = {"cookies": site.shell("listbookies -a"), "replicated": site.shell("listunderreplicated -printmissingreplica")}
+    site.recorded = {"cookies": site.shell("listbookies -a")}
     site.job("drain", 1, "Upgrade the bookies")
-    site.job("copies", 0, "No ledger is under-replicated")  # That upgrade needs this Job.
 
 
 def main():

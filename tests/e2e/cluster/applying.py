@@ -10,7 +10,7 @@ from moves import BK, PV, TWO_COPIES, Owner
 # Each run is killed when it prints a line that matches the next pattern.
 INSTALLATION_POINTS = ("Apply StatefulSet/zookeeper", "Pods ready: 0 of 1", "Wait for .* StatefulSet/bookkeeper-bookie",
                        "Apply StatefulSet/pravega-pravega-segment-store", "Wait for .* Deployment/pravega-pravega-controller")
-UPGRADE_POINTS = ("Wait for Job/", "Pod/bookkeeper-bookie-2 is not ready", "Pod/bookkeeper-bookie-0 is not ready",
+UPGRADE_POINTS = ("Replace the outdated pods", "Pod/bookkeeper-bookie-2 is not ready", "Pod/bookkeeper-bookie-0 is not ready",
                   "Pod/pravega-pravega-segment-store-0 is not ready", "Update Deployment/pravega-pravega-controller")
 
 

@@ -205,7 +205,7 @@ def decommission(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     def kills() -> None:
         site.kill_apply(f"Job/{pod}-drain to complete")
         site.status_shows("read-only bookies: 1,", f"ReadOnly: bookie {pod}-")
-        for line in (f"Scale StatefulSet/{BOOKIE}", f"Job/{pod}-decommission to complete", f"Job/{BOOKIE}-copies to complete",
+        for line in (f"Scale StatefulSet/{BOOKIE}", f"Job/{pod}-decommission to complete",
                      f"Job/{pod}-retire to complete", f"Delete PersistentVolumeClaim/journal-{pod}"):
             site.kill_apply(line)
 

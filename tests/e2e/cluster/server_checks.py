@@ -25,7 +25,7 @@ def set_read_only(stack: Stack, is_read_only: bool, *ordinals: int) -> None:
         stack.kubectl("exec", f"{BOOKIE}-{ordinal}", "--", "bash", "-c", SET_READ_ONLY, json.dumps(is_read_only))
 
 
-def expect_failure(site: Repairs, words: str, code: int, text: str) -> str:
+def expect_failure(site: Owner, words: str, code: int, text: str) -> str:
     output = site.typist.types(f"{site.command(words)} 2>&1 || echo \"exit code $?\"\n")
     require(output.endswith(f"exit code {code}\n") and text in output, f"expected exit code {code} and '{text}':\n{output}")
     return output

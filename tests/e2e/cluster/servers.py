@@ -94,33 +94,8 @@ def children(scenario: Scenario, path: str) -> set[str] | None:
     return None
 
 
-def job_waits_for_replicas(scenario: Scenario) -> None:
-    """Marks a ledger as under-replicated, as the auditor does, while auto-recovery is disabled."""
-    def auto_recovery(flag: str) -> None:
-        scenario.kubectl("exec", "bk-bookie-0", "--", "/opt/bookkeeper/bin/bookkeeper", "shell", "autorecovery", flag)
-
-    job = scenario.planned("Job", "-copies", "plan", "--from-cluster")[0]
-    auto_recovery("-disable")
-    path = f"{LEDGERS}/underreplication/ledgers"
-    for part, data in (("0000", ""), ("0000", ""), ("0001", ""), ("869f", ""), ("urL0000099999", 'replica:"lost-bookie"')):
-        path += f"/{part}"
-        scenario.zookeeper("create", path, data)
-    name = scenario.start_job(job)
-    with scenario.step("the Job waits while a ledger is under-replicated"):
-        wait_until("the Job shows the missing replica", 120,
-                   lambda: "" if any("lost-bookie" in pod.log() for pod in scenario.job_pods(name)) else "not yet")
-        time.sleep(10)
-        if (states := [list(pod.status["state"]) for pod in scenario.job_pods(name)]) != [["running"]]:
-            raise Failed(f"the Job's pods are {states}")
-    auto_recovery("-enable")
-    with scenario.step("the Job completes when the ledger is no longer under-replicated"):
-        scenario.wait_for_job(name)
-    scenario.delete_job(name)
-
-
 def remove_bookie(scenario: Scenario) -> None:
     scenario.configure(bookkeeper={"replicas": 3})
-    job_waits_for_replicas(scenario)
     before = children(scenario, f"{LEDGERS}/cookies") or set()
     scenario.pravegagen("apply", "--yes", "--timeout=10m")
     after = children(scenario, f"{LEDGERS}/cookies") or set()

@@ -16,7 +16,7 @@ from cluster import Cluster, Failed, timed, wait_until
 from health import options
 from load import Client, volume_sizes
 from moves import PV, Owner
-from released_build import LATEST, released_build
+from released_build import released_build
 from repairs import require
 
 BOOKIE, STORE = "bookkeeper-bookie-0", "pravega-pravega-segment-store-0"
@@ -27,6 +27,7 @@ IDLE_MIB = 64
 SETTINGS = {**volume_sizes(ledger="512Mi"),
             **options({"autoScale.cooldown.time.seconds": 1, "autoScale.mute.time.seconds": 1, "controller.retention.frequency.minutes": 1})}
 LIST_LEDGERS = r"exec 3<>/dev/tcp/localhost/8080; printf 'GET /api/v1/ledger/list HTTP/1.0\r\n\r\n' >&3; sed '1,/^\r$/d' <&3"
+APPENDING_RELEASE = "51a3a2b1"  # Its segment stores append blocks to Azure blobs.
 STARTING = threading.Lock()
 
 
@@ -50,7 +51,7 @@ class Site(Owner):
     def install(self, prepare: Callable[[gallery.Surroundings], object], settings: dict[str, object], is_released: bool = False) -> None:
         self.settings.update(settings)
         with STARTING:
-            program = str(released_build() / "cmd/pravegagen/pravegagen") if is_released else "pravegagen"
+            program = str(released_build(APPENDING_RELEASE) / "cmd/pravegagen/pravegagen") if is_released else "pravegagen"
             prepare(self.around)
             output = self.typist.types(f"{self.command('render').replace('pravegagen', program, 1)} 2>log | kubectl apply --server-side -f -\ncat log\n")
             require("PVG1601" not in output, f"an option is unknown:\n{output}")
@@ -173,7 +174,8 @@ def azure(site: Site) -> None:
     after = block_counts(site)
     grown = {name: count for name, count in after.items() if count > before.get(name, 1)}
     require(not grown, f"these blobs have received another block: {grown}")
-    print(f"      azure: at most {max(before.values())} blocks in a blob of {LATEST}, and one in each of {len(after.keys() - before.keys())} later blobs", flush=True)
+    print(f"      azure: at most {max(before.values())} blocks in a blob of {APPENDING_RELEASE}, and one in each of "
+          f"{len(after.keys() - before.keys())} later blobs", flush=True)
 
 
 def gcs(site: Site) -> None:

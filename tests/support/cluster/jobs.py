@@ -7,6 +7,7 @@ import re
 import shlex
 
 from .objects import at, is_deleting, is_finished, server_of
+from .pods import fault_of
 
 LAST_TICK = 3
 
@@ -133,7 +134,8 @@ def run_job(cluster, job):
         return
     if is_deleting(job) or job.name in cluster.rejected_pods or job.uid in cluster.foreign:
         return
-    if "missing" in job["spec"]["template"]["spec"]["containers"][0].get("image", ""):
+    template = job["spec"]["template"]
+    if "missing" in template["spec"]["containers"][0].get("image", "") or fault_of(cluster, job.name, template):
         cluster.set_status(job, {"active": 1, "ready": 0})
         return
     ticks = cluster.job_ticks[job.uid] = cluster.job_ticks.get(job.uid, 0) + 1

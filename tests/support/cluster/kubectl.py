@@ -271,7 +271,7 @@ class Call:
 
     def run_logs(self):
         if "since" in self.flags:
-            return self.query(container=self.flags["container"])
+            return self.query(container=self.flags["container"], sinceSeconds=int(self.flags["since"].removesuffix("s")))
         (job,) = self.find(*self.targets()[0])
         return self.cluster.job_results.get(job.uid, (0, ""))[1] + "\n"
 

@@ -38,7 +38,10 @@ class Cluster(ApiServer):
         # The time of recovery, by pod name. The pod is ready, but a bookie has a full disk, a ZooKeeper member is outside the quorum, and
         # a segment store lacks a segment container.
         self.impaired_pods = {}
+        self.pod_faults = []
         self.forbids_queries = False
+        self.fails_queries = False  # Every query to a server times out.
+        self.hides_logs = False  # The segment stores log nothing at the level INFO.
         self.failing_jobs = ()  # Jobs whose names end with one of these fail.
         self.rejected_pods = set()  # These pods, and the pods of these Jobs, are not created.
         self.holds_pods = False  # No pod starts.
@@ -90,7 +93,8 @@ class Cluster(ApiServer):
         for pod in self.all("Pod") if self.lost_pods else ():
             has_returned = pod.uid in self.lost_pods and pod.uid not in self.failed_pods
             if has_returned or self.seconds >= self.lost_pods.get(pod.uid, self.seconds) + NODE_GRACE_SECONDS:
-                self.set_status(pod, {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]})
+                conditions = [{"type": "Ready", "status": "False"}, {"type": "ContainersReady", "status": "True"}]
+                self.set_status(pod, {"phase": "Running", "conditions": conditions})
         self.lost_pods = {uid: start for uid, start in self.lost_pods.items() if uid in self.failed_pods}
         self.impaired_pods = {name: end for name, end in self.impaired_pods.items() if end > self.seconds}
 

@@ -1,9 +1,30 @@
 """The scheduler, the binding of PersistentVolumes, and the kubelet."""
 
-from .objects import PVC, at, has_condition, is_deleting, merged, selects, server_of
+import re
+import typing
+
+from .objects import PVC, at, has_condition, is_deleting, merged, selects, server_of, to_json
 
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+class PodFault(typing.NamedTuple):
+    """Keeps the pods and Jobs whose names match from starting. It does not end by itself, and it does not affect a running pod."""
+
+    pattern: str
+    reason: str  # Unschedulable, ImagePullBackOff or CrashLoopBackOff.
+    cure: str | None = None  # A pod starts if its template, or a ConfigMap that it reads, contains this text.
+
+
+def fault_of(cluster, name, template):
+    """Returns the reason why a pod with this name and template cannot start, if a PodFault applies."""
+    for fault in (fault for fault in cluster.pod_faults if re.fullmatch(fault.pattern, name)):
+        text = to_json(template)
+        text += "".join(to_json(one) for one in cluster.all("ConfigMap") if f'"{one.name}"' in text)
+        if not fault.cure or fault.cure not in text:
+            return fault.reason
+    return None
 
 
 def create_nodes(count, zones=("a", "b", "c")):
@@ -20,6 +41,8 @@ def find_node(cluster, pod):
     def affinity(one, kind):
         return at(cluster.templates.get(one.revision), "spec", "affinity", kind, REQUIRED)
 
+    if fault_of(cluster, pod.name, cluster.templates.get(pod.revision)) == "Unschedulable":
+        return None
     if cluster.nodes is None or pod.uid in cluster.foreign:
         return f"node-of-{pod.name}"
     taken = set()
@@ -55,6 +78,8 @@ def start(cluster, pod):
     """Starts the server of a pod. Returns the reason if it cannot start."""
     if any("missing" in container["image"] for container in pod["spec"]["containers"]):
         return "ImagePullBackOff"
+    if (reason := fault_of(cluster, pod.name, cluster.templates.get(pod.revision))) and reason != "Unschedulable":
+        return reason
     claims = [cluster.get(PVC, name) for name in cluster.mounts.get(pod.uid, ())]
     if cluster.holds_pods or any(at(claim, "status", "phase") != "Bound" for claim in claims):
         return "ContainerCreating"

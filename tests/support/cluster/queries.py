@@ -7,6 +7,7 @@ from .api_server import ApiError
 from .objects import has_condition
 
 SESSION_SECONDS = 10
+REPORT_SECONDS = 600  # A healthy segment store logs its segment containers at this interval.
 
 
 def query_bookies(cluster, _pod, addresses):
@@ -27,6 +28,14 @@ def query_members(cluster, pod, addresses):
     return [f"{name}={'serving' if name in voters else 'down'}" for name in (address.partition(".")[0] for address in addresses)]
 
 
+def store_log(cluster, pod, seconds):
+    is_starting = pod.name in cluster.impaired_pods
+    if cluster.hides_logs or (seconds < REPORT_SECONDS and not is_starting):
+        return ""
+    current, pending = ("0", "1") if is_starting else ("0, 1", "")
+    return f"INFO i.p.s.s.h.ZKSegmentContainerMonitor - Container Changes: Desired = [0, 1], Current = [{current}], PendingTasks = [{pending}]\n"
+
+
 def is_query(command):
     return command[3:4] == ["query"]
 
@@ -35,10 +44,9 @@ def answer(cluster, pod, query):
     """Returns the output, or raises ApiError."""
     if cluster.forbids_queries:
         raise ApiError(403, "pods/exec is forbidden")
-    if pod.uid in cluster.lost_pods or not has_condition(pod, "Ready"):
+    if cluster.fails_queries or pod.uid in cluster.lost_pods or not has_condition(pod, "Ready"):
         raise ApiError(500, "error dialing backend")
     if "command" not in query:
-        is_starting = pod.name in cluster.impaired_pods
-        return "INFO i.p.s.s.h.ZKSegmentContainerMonitor - Container Changes: Desired = [0, 1], Current = [0], PendingTasks = [1]\n" * is_starting
+        return store_log(cluster, pod, query["sinceSeconds"])
     function = {"query_bookies": query_bookies, "query_members": query_members}[re.search(r'(\w+) "\$@"$', query["command"][2])[1]]
     return "".join(f"{line}\n" for line in function(cluster, pod, query["command"][4:]))

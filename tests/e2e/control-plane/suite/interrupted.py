@@ -69,7 +69,7 @@ class Killed(Cluster):
         """Claims of bookies that a script deletes without having seen that their ledgers have all copies."""
         seen, found = False, []
         for line in (self.folder / "commands").read_text().splitlines():
-            seen = seen or bool(re.match(r"0 .*wait --for=condition=complete job/bk-bookie-copies", line))
+            seen = seen or bool(re.match(r"0 .*wait --for=condition=complete job/bk-bookie-\d+-(retire|decommission)", line))
             if re.match(r"\d+ .*delete .*persistentvolumeclaims?/.*-bk-bookie-", line) and not seen:
                 found.append(f"without copies: {line}")
         return found

@@ -1,0 +1,4 @@
+apiVersion: zookeeper.pravega.io/v1beta1
+kind: ZookeeperCluster
+metadata: {name: zk, namespace: streams}
+spec: {replicas: 3}

@@ -1,0 +1,122 @@
+#include "execution/pod_order.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "execution/conditions.h"
+#include "execution/pod_stop.h"
+#include "operations/live_fields.h"
+#include "text/trim.h"
+
+namespace pvg::execution {
+
+namespace {
+
+struct Slot {
+  ObjectRef name;
+  const Value* pod;
+  std::int64_t ordinal;
+  bool is_old;
+  bool can_return;  // An ordered controller recreates a pod only while all lower ones are ready.
+  Outcome wait;     // It is met if the pod is ready, or if the policy does without it.
+
+  [[nodiscard]] bool is_awaited() const { return !is_met(wait); }
+  [[nodiscard]] bool is_pending() const { return is_awaited() || (is_old && can_return); }
+};
+
+class PodOrder {
+ public:
+  PodOrder(const Action& action, Replacement kind, const Value& set, const std::vector<Value>& pods, Cursor& cursor, Cluster& cluster,
+           const Policy& policy)
+      : action_(action), kind_(kind), set_(set), pods_(pods), cursor_(cursor), cluster_(cluster), policy_(policy) {
+    bool can_return = true;
+    for (const Value& pod : pods) {
+      const std::int64_t ordinal = std::ssize(slots_);
+      const ObjectRef name = action.object.pod(ordinal);
+      if (name.name == cursor.pods.stopped && is_pod_ready(pod)) cursor.pods.stopped.clear();
+      slots_.push_back({name, &pod, ordinal, is_old(pod, ordinal), can_return || ascends(), await_pod(name, pod, cursor.pods, policy)});
+      can_return = can_return && (!is_ordered() || is_pod_ready(pod));
+    }
+    if (!ascends()) std::ranges::reverse(slots_);
+  }
+
+  Outcome next() {
+    if (const Slot* broken = broken_pod()) return stop_pod(action_, *broken->pod, pods_, cluster_, policy_);
+    const auto down = std::ranges::find_if(slots_, &Slot::is_awaited);
+    const bool are_available = integer_at(set_, {"status", "availableReplicas"}) >= std::ranges::count_if(pods_, is_pod_ready);
+    if (down == slots_.end() && !are_available && integer_at(set_, {"spec", "minReadySeconds"}) > 0)
+      return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
+    const auto next = std::ranges::find_if(slots_, &Slot::is_pending);
+    if (next == slots_.end()) return finish();
+    if (!next->is_old) return next->wait;
+    if (!is_pod_ready(*next->pod) && next->can_return) return advance(*next, stop_pod(action_, *next->pod, pods_, cluster_, policy_));
+    // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
+    if (down != slots_.end()) return down->wait;
+    if (is_ordered() && integer_at(set_, {"status", "replicas"}) > std::ssize(pods_)) return {Verdict::wait, "A scale-down has not finished"};
+    if (Outcome unmet = check_preconditions(action_, set_, cluster_, policy_); !is_met(unmet)) return unmet;
+    ReadyPodStop stop{.pods = pods_, .candidates = {}, .is_in_order = ascends()};
+    for (const Slot& slot : slots_) {
+      if (slot.is_old && slot.can_return && is_pod_ready(*slot.pod)) stop.candidates.push_back(slot.name.name);
+    }
+    return advance(*next, stop_ready_pod(action_, std::move(stop), cursor_.pods, cluster_, policy_));
+  }
+
+ private:
+  [[nodiscard]] bool ascends() const { return kind_ == Replacement::ascending; }
+  [[nodiscard]] bool is_ordered() const { return at(set_, "spec").text_at("podManagementPolicy") != "Parallel"; }
+
+  [[nodiscard]] bool is_old(const Value& pod, std::int64_t ordinal) const {
+    // During a rolling update, the controller recreates low ordinals with the previous revision. They are then left to it.
+    if ((ascends() && ordinal < cursor_.next_ordinal) || pod.is_null() || is_being_deleted(pod)) return false;
+    if (kind_ != Replacement::restart) return !has_latest_revision(pod, set_);
+    return std::ranges::count(split(cursor_.restart_record, ' '), metadata_text(pod, "uid")) > 0;
+  }
+
+  // An old pod that is down goes first, because the change can be its fix. If the new revision seems to be broken too, a pod that might
+  // recover by itself is left alone.
+  [[nodiscard]] const Slot* broken_pod() const {
+    if (ascends()) return nullptr;
+    const bool doubts_revision = kind_ != Replacement::restart && std::ranges::any_of(slots_, [](const Slot& slot) {
+                                   return !slot.is_old && is_unready(*slot.pod) && slot.is_awaited();
+                                 });
+    const auto found = std::ranges::find_if(slots_, [&](const Slot& slot) {
+      return slot.is_old && slot.can_return && is_unready(*slot.pod) && (!doubts_revision || is_stuck(*slot.pod));
+    });
+    return found == slots_.end() ? nullptr : &*found;
+  }
+
+  Outcome advance(const Slot& slot, Outcome out) {
+    if (out.verdict == Verdict::write) cursor_.next_ordinal = slot.ordinal + 1;
+    return out;
+  }
+
+  // No pod is awaited, but with missing-pods, some can be down.
+  Outcome finish() {
+    const auto lowest_down = std::ranges::find_if_not(pods_, is_pod_ready);
+    if (lowest_down == pods_.end()) return {};
+    const ObjectRef name = action_.object.pod(lowest_down - pods_.begin());
+    if (std::ranges::any_of(slots_, &Slot::is_old)) return wait_for(name, "is not ready, so Kubernetes would not recreate the pods above it");
+    // Without any ready pod, nothing shows that the new revision works.
+    const bool has_ready_pod = std::ranges::any_of(pods_, is_pod_ready) || std::ranges::any_of(required_pods(action_, cluster_), is_pod_ready);
+    return has_ready_pod ? Outcome() : wait_for(name, "is not ready");
+  }
+
+  const Action& action_;
+  Replacement kind_;
+  const Value& set_;
+  const std::vector<Value>& pods_;
+  Cursor& cursor_;
+  Cluster& cluster_;
+  const Policy& policy_;
+  std::vector<Slot> slots_;  // In the order of their replacement.
+};
+
+}  // namespace
+
+Outcome replace_next_pod(const Action& action, Replacement kind, const Value& set, const std::vector<Value>& pods, Cursor& cursor,
+                         Cluster& cluster, const Policy& policy) {
+  return PodOrder(action, kind, set, pods, cursor, cluster, policy).next();
+}
+
+}  // namespace pvg::execution

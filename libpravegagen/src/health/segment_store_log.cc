@@ -1,0 +1,106 @@
+#include "health/segment_store_log.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "resources/object_names.h"
+#include "text/trim.h"
+
+namespace pvg::health {
+
+namespace {
+
+// StorageWriter logs "StorageWriter[CONTAINER]: Iteration[NUMBER].Error." and tries again after a second.
+constexpr std::string_view kFlushError = "].Error.";
+constexpr std::string_view kContainerReport = "Container Changes: ";
+// A segment store without containers logs only this at first.
+constexpr std::string_view kStartReport = "ZKSegmentContainerManager";
+constexpr std::string_view kDisabledLog = "DataLogDisabledException";
+
+constexpr auto kRecentPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError});
+constexpr auto kHistoryPhrases = std::to_array<std::string_view>(
+    {kContainerReport, kStartReport, kDisabledLog, "] Recovery FAILED", "] Recovery completed", " has been unregistered"});
+
+// Returns an empty text if one of the delimiters is missing.
+std::string_view between(std::string_view text, std::string_view before, std::string_view after) {
+  const std::size_t start = text.find(before);
+  const std::size_t end = start == std::string_view::npos ? start : text.find(after, start + before.size());
+  return end == std::string_view::npos ? std::string_view() : text.substr(start + before.size(), end - start - before.size());
+}
+
+// ZKSegmentContainerMonitor logs its containers every 10 seconds until all of them run, and it logs each start and stop.
+void read_recent_log(std::string_view log, Server& store) {
+  std::set<std::string_view> missing;
+  std::map<std::string_view, int> failures;
+  std::map<std::string_view, std::int64_t> failed_flushes;
+  for (const std::string_view line : split(log, '\n')) {
+    if (const std::string_view id = between(line, "StorageWriter[", "]: Iteration[");
+        !id.empty() && line.find(kFlushError) != std::string_view::npos)
+      store.failed_flushes = std::max(store.failed_flushes, ++failed_flushes[id]);
+    if (line.find(kContainerReport) != std::string_view::npos) {
+      missing.clear();
+      for (const std::string_view id : split(between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));
+      for (const std::string_view id : split(between(line, "Current = [", "]"), ',')) missing.erase(trim(id));
+    }
+    missing.erase(between(line, " Container ", " has been registered"));
+    // A container that moves to another segment store is unregistered too.
+    --failures[between(line, "Stopping Container ", ".")];
+    for (const std::string_view id :
+         {between(line, "Starting container ", " failed"), between(line, " Container ", " has been unregistered")}) {
+      if (++failures[id] > 0) missing.insert(id);
+    }
+  }
+  failures.erase("");
+  bool fails = false;
+  for (const auto& [id, count] : failures) {
+    if (count > 1) missing.insert(id);
+    fails = fails || count > 1;
+  }
+  missing.erase("");
+  store.state = fails ? State::failing : missing.empty() ? State::serving : State::starting;
+  if (missing.empty()) return;
+  store.detail = concat(
+      {"segment containers ", fails ? "fail repeatedly (" : "are not running yet (", join({missing.begin(), missing.end()}, ", "), ")"});
+  if (!fails) return;
+  store.detail += log.find("CacheFullException") == std::string_view::npos
+                      ? "; the pod's log shows the cause"
+                      : "; their unflushed writes exceed the cache, so increase the segment stores' memory, and -XX:MaxDirectMemorySize "
+                        "and pravegaservice.cache.size.max if you set them";
+}
+
+// An offline container counts as started. Its recovery fails once a minute, and the next line has the exception.
+std::set<std::string_view> offline_containers(std::string_view history) {
+  std::set<std::string_view> offline;
+  std::string_view failed;
+  for (const std::string_view line : split(history, '\n')) {
+    if (line.find(kDisabledLog) != std::string_view::npos && !failed.empty()) offline.insert(failed);
+    failed = between(line, "DurableLog[", "] Recovery FAILED");
+    offline.erase(between(line, "RecoveryProcessor[", "] Recovery completed"));
+    offline.erase(between(line, " Container ", " has been unregistered"));
+  }
+  return offline;
+}
+
+}  // namespace
+
+Query recent_log_query(std::string pod) { return {std::move(pod), names::kSegmentStoreContainer, {}, kLogSeconds, kRecentPhrases}; }
+
+Query log_history_query(std::string pod) { return {std::move(pod), names::kSegmentStoreContainer, {}, kHistorySeconds, kHistoryPhrases}; }
+
+void read_segment_containers(std::string_view recent, std::string_view history, Server& store) {
+  read_recent_log(recent, store);
+  const bool logs_state = history.find(kContainerReport) != std::string_view::npos || history.find(kStartReport) != std::string_view::npos;
+  if (const std::set<std::string_view> offline = offline_containers(history); !offline.empty()) {
+    store.state = State::offline;
+    store.detail = concat({"segment containers are offline (", join({offline.begin(), offline.end()}, ", "),
+                           "), because their logs are disabled; a restart does not help, see \"A segment container is offline\" in the manual"});
+  } else if (store.state == State::serving && !logs_state) {
+    store.state = State::hidden;
+    store.detail = "its log of the last 11 minutes does not list the segment containers; that requires the log level INFO on standard output";
+  }
+}
+
+}  // namespace pvg::health

@@ -1,0 +1,19 @@
+// Derives the state of a segment store from its log, because its readiness probe checks only one of its segment containers.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "health/servers.h"
+
+namespace pvg::health {
+
+// The recent lines show the containers that start or fail.
+[[nodiscard]] Query recent_log_query(std::string pod);
+// The history shows the offline containers, and whether the segment store logs its state at all.
+[[nodiscard]] Query log_history_query(std::string pod);
+
+// Sets the state of a segment store from the results of these two queries.
+void read_segment_containers(std::string_view recent, std::string_view history, Server& store);
+
+}  // namespace pvg::health
