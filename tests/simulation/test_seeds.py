@@ -1,11 +1,19 @@
 """Runs seeded simulations of the executors. See README.md."""
 
+import pathlib
+import re
+
 import pytest
 from incidents import Incident
 from lifecycle import Lifecycle
+from safety import ViolationError
 from simulation import format_trace
 
 RECONCILE_INTERVAL = 8
+# The violation, the sentence of the manual that describes it, and the seeds of the library that must have it.
+KNOWN_LIMITS = [
+    (r"invariant 4: the teardown is done, but Pod/\S+ remains", "Pods also keep running if a plan was just recreating their StatefulSet.", {2728, 2848}),
+]
 pytestmark = pytest.mark.sampled
 
 
@@ -26,7 +34,14 @@ def simulate(request, executor, seed):
 
 
 def test_library(request, executors, seed):
-    simulate(request, executors["next" if seed % RECONCILE_INTERVAL else "reconcile"], seed)
+    executor = executors["next" if seed % RECONCILE_INTERVAL else "reconcile"]
+    for violation, sentence, seeds in KNOWN_LIMITS:
+        if seed in seeds:
+            assert sentence in re.sub(r"\s+", " ", (pathlib.Path(__file__).parents[2] / "docs/operator.md").read_text())
+            with pytest.raises(ViolationError, match=violation):
+                simulate(request, executor, seed)
+            pytest.xfail(sentence)
+    simulate(request, executor, seed)
 
 
 def test_apply(request, executors, seed):

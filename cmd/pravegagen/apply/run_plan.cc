@@ -17,6 +17,7 @@
 #include "cli/messages.h"
 #include "cli/print_result.h"
 #include "cli/request.h"
+#include "execution/pod_stop.h"
 #include "execution/writes.h"
 #include "io/admission.h"
 #include "io/inputs.h"
@@ -27,7 +28,6 @@
 #include "printers/stage_text.h"
 #include "text/printable.h"
 #include "text/trim.h"
-#include "execution/pod_stop.h"
 
 namespace cli {
 
@@ -135,7 +135,8 @@ void print_readiness_notices(Session& session, const Value& plan) {
     const std::string key = pvg::concat({task.action.object.namespace_, "/", task.stage.text_at("component")});
     if (!task.action.preconditions.asks_servers || std::ranges::count(asked, key) > 0) continue;
     asked.push_back(key);
-    if (const std::string notice = readiness_notice(task.action, cluster); !notice.empty()) print_note("warning: " + pvg::masked_message(notice));
+    if (const std::string notice = readiness_notice(task.action, cluster); !notice.empty())
+      print_note("warning: " + pvg::masked_message(notice));
   }
 }
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "io/kubectl.h"
+#include "io/platform.h"
 #include "status/server_report.h"
 #include "value/json_writer.h"
-#include "io/platform.h"
 
 namespace cli {
 
@@ -110,7 +110,9 @@ class ServerReports {
   }
 
   // A failure is ignored, because these answers only add detail to a finding.
-  void read(const std::string& pod, const char* key, std::vector<std::string> words) { report(pod)[key] = calls_.run(std::move(words)).output; }
+  void read(const std::string& pod, const char* key, std::vector<std::string> words) {
+    report(pod)[key] = calls_.run(std::move(words)).output;
+  }
 
   void add_disk_usage(const std::string& pod, const std::string& container) {
     const LimitedCalls::Result table = calls_.run({"exec", pod, "-c", container, "--", "df", "-Pa"});
@@ -189,7 +191,8 @@ void read_data_health(const Connection& connection, std::string_view status, con
       return;
     }
     const auto& [namespace_, selector] = selectors[i - list.size()];
-    const LimitedCalls::Result events = LimitedCalls(connection, namespace_).run({"get", "events", "--field-selector=" + selector, "-o", "json"});
+    const LimitedCalls::Result events =
+        LimitedCalls(connection, namespace_).run({"get", "events", "--field-selector=" + selector, "-o", "json"});
     if (!events.failure) documents[i] = {events.output};
   });
   for (std::size_t i = 0; i < documents.size(); ++i) {

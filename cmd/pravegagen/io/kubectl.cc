@@ -11,8 +11,8 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
-#include <utility>
 #include <mutex>
+#include <utility>
 
 extern char** environ;  // POSIX does not require any header to declare it.
 

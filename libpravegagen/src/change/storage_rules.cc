@@ -89,9 +89,10 @@ class LongTermStorageRules {
                     what + (verdict == Verdict::data_loss
                                 ? ", but the existing data is not moved, so the segment stores would not find it"
                                 : ", so the segment stores will not find the existing data if the new value refers to a different store"),
-                    verdict == Verdict::data_loss ? "restore the previous value; or stop the cluster with `pravegagen teardown --apply` and the previous input, "
-                                                    "then copy the data, and only then apply this change"
-                                                  : "check that both values refer to the same store; otherwise stop the cluster, and then copy the data",
+                    verdict == Verdict::data_loss
+                        ? "restore the previous value; or stop the cluster with `pravegagen teardown --apply` and the previous input, "
+                          "then copy the data, and only then apply this change"
+                        : "check that both values refer to the same store; otherwise stop the cluster, and then copy the data",
                     {"spec", "pravega", "longtermStorage"}};
     // Released versions reported the options of these storage types under another code in a live plan.
     const auto has_options = [](const std::string& type) { return type == "S3" || type == "AZURE" || type == "GCP"; };

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "operations/live_fields.h"
-#include "text/trim.h"
 #include "resources/object_names.h"
+#include "text/trim.h"
 
 namespace pvg::execution {
 

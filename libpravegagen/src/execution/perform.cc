@@ -9,12 +9,12 @@
 #include "compare/server_defaults.h"
 #include "compare/workload_change.h"
 #include "execution/conditions.h"
+#include "execution/pod_order.h"
 #include "execution/pod_stop.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "text/trim.h"
-#include "execution/pod_order.h"
 
 namespace pvg::execution {
 

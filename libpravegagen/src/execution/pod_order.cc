@@ -53,7 +53,8 @@ class PodOrder {
     if (!is_pod_ready(*next->pod) && next->can_return) return advance(*next, stop_pod(action_, *next->pod, pods_, cluster_, policy_));
     // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
     if (down != slots_.end()) return down->wait;
-    if (is_ordered() && integer_at(set_, {"status", "replicas"}) > std::ssize(pods_)) return {Verdict::wait, "A scale-down has not finished"};
+    if (is_ordered() && integer_at(set_, {"status", "replicas"}) > std::ssize(pods_))
+      return {Verdict::wait, "A scale-down has not finished"};
     if (Outcome unmet = check_preconditions(action_, set_, cluster_, policy_); !is_met(unmet)) return unmet;
     ReadyPodStop stop{.pods = pods_, .candidates = {}, .is_in_order = ascends()};
     for (const Slot& slot : slots_) {
@@ -96,9 +97,11 @@ class PodOrder {
     const auto lowest_down = std::ranges::find_if_not(pods_, is_pod_ready);
     if (lowest_down == pods_.end()) return {};
     const ObjectRef name = action_.object.pod(lowest_down - pods_.begin());
-    if (std::ranges::any_of(slots_, &Slot::is_old)) return wait_for(name, "is not ready, so Kubernetes would not recreate the pods above it");
+    if (std::ranges::any_of(slots_, &Slot::is_old))
+      return wait_for(name, "is not ready, so Kubernetes would not recreate the pods above it");
     // Without any ready pod, nothing shows that the new revision works.
-    const bool has_ready_pod = std::ranges::any_of(pods_, is_pod_ready) || std::ranges::any_of(required_pods(action_, cluster_), is_pod_ready);
+    const bool has_ready_pod =
+        std::ranges::any_of(pods_, is_pod_ready) || std::ranges::any_of(required_pods(action_, cluster_), is_pod_ready);
     return has_ready_pod ? Outcome() : wait_for(name, "is not ready");
   }
 

@@ -4,12 +4,12 @@
 #include <optional>
 #include <utility>
 
+#include "execution/conditions.h"
 #include "execution/writes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "execution/conditions.h"
 
 namespace pvg::execution {
 
@@ -53,7 +53,8 @@ std::vector<ObjectRef> claims_of(const Value& object, const std::string& namespa
     if (const std::string_view name = at(volume, "persistentVolumeClaim").text_at("claimName"); !name.empty()) add(std::string(name));
   }
   for (const Value& claim : items(at(object, {"spec", "volumeClaimTemplates"}))) {
-    for (std::int64_t i = 0; i < desired_replicas(object); ++i) add(concat({metadata_text(claim, "name"), "-", reference_of(object).pod(i).name}));
+    for (std::int64_t i = 0; i < desired_replicas(object); ++i)
+      add(concat({metadata_text(claim, "name"), "-", reference_of(object).pod(i).name}));
   }
   return out;
 }
@@ -62,8 +63,9 @@ Outcome check_copies(const Action& action, const Value& pod, const std::vector<V
   const std::int64_t needed = action.preconditions.ready_copies.value_or(0);
   const std::int64_t others = std::ranges::count_if(pods, is_pod_ready) - (is_pod_ready(pod) ? 1 : 0);
   if (others >= needed || at(pod, "status").text_at("phase") == "Pending") return {};
-  return {Verdict::wait, concat({"The data of ", pod_name(pod), " is deleted with its pod, and too few other members are ready to keep it. ",
-                                 "If you accept losing it, accept ", code_text(Code::last_replica), "=", action.object.title()})};
+  return {Verdict::wait,
+          concat({"The data of ", pod_name(pod), " is deleted with its pod, and too few other members are ready to keep it. ",
+                  "If you accept losing it, accept ", code_text(Code::last_replica), "=", action.object.title()})};
 }
 
 Outcome check_needed_servers(const Action& action, Cluster& cluster, const Policy& policy) {

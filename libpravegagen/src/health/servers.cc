@@ -13,8 +13,8 @@ namespace pvg::health {
 namespace {
 
 constexpr std::string_view kQueries =
-#include "shell/server-queries.sh.inc"
 #include "health/segment_store_log.h"
+#include "shell/server-queries.sh.inc"
     ;
 
 std::string address_of(const Server& server) { return server.service.empty() ? server.pod : concat({server.pod, ".", server.service}); }
@@ -144,7 +144,8 @@ void ask_segment_stores(const Ask& ask, Health& health) {
 }  // namespace
 
 std::string_view state_text(State state) {
-  constexpr auto kTexts = std::to_array<std::string_view>({"unknown", "serving", "read-only", "starting", "failing", "offline", "hidden", "down"});
+  constexpr auto kTexts =
+      std::to_array<std::string_view>({"unknown", "serving", "read-only", "starting", "failing", "offline", "hidden", "down"});
   return kTexts.at(static_cast<std::size_t>(state));
 }
 

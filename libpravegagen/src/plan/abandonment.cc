@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "compare/ownership.h"
 #include "health/server_settings.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
@@ -12,7 +13,6 @@
 #include "plan/gates.h"
 #include "plan/replacement.h"
 #include "text/trim.h"
-#include "compare/ownership.h"
 
 namespace pvg {
 
@@ -86,7 +86,8 @@ class Abandonment {
     const bool has_retired = restorable < examined;
     std::int64_t count = pods;
     const bool runs = pods > 0 || std::ranges::any_of(peers_of(wanted), [](const ReadyPods& peer) { return peer.replicas > 0; });
-    if (has_retired || !drained.empty() || !input_.replace.empty() || (runs && (changes_template(wanted) || live_.has_outdated_pods(wanted))))
+    if (has_retired || !drained.empty() || !input_.replace.empty() ||
+        (runs && (changes_template(wanted) || live_.has_outdated_pods(wanted))))
       count = std::max(pods, std::min(restorable, with_claims));
     for (std::int64_t i = count; i < restorable && !input_.replace.empty(); ++i) {
       if (is_replaced({set, i}, input_)) count = i + 1;

@@ -78,7 +78,8 @@ void gate_rollout(const ComparedObject& set, const RolloutState& state, Stage& s
   for (const ReadyPods& pods : peers) {
     const ComparedObject peer = named_object({set.api_version, set.kind, set.namespace_, pods.set});
     const std::string problem = state.changed.contains(state.after.find(peer)) ? std::string() : state.live.unsettled(peer);
-    if (!problem.empty()) stage.notes.push_back("Before it stops a ready pod, this stage waits for " + title_of(peer) + ": " + problem + ".");
+    if (!problem.empty())
+      stage.notes.push_back("Before it stops a ready pod, this stage waits for " + title_of(peer) + ": " + problem + ".");
   }
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "change/findings.h"
+#include "change/volumes.h"
 #include "compare/fixed_fields.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
@@ -12,7 +13,6 @@
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
-#include "plan/zone_repair.h"
 #include "plan/creation.h"
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
@@ -22,11 +22,11 @@
 #include "plan/placement_order.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
+#include "plan/zone_repair.h"
 #include "program/metadata.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "change/volumes.h"
 
 namespace pvg {
 
@@ -400,7 +400,8 @@ class GroupPlanner {
     write.is_irreversible =
         !what.new_claims.empty() || names_apache_bookkeeper(what.image_before) != names_apache_bookkeeper(what.image_after);
     if (what.recreate && !replicas && from) actions.push_back(steps::change(workload, workload.tree));
-    if (what.pods && replicas && is_ordered(workload) && !updates_on_delete(workload.tree)) actions.push_back(steps::delete_broken(workload, *replicas));
+    if (what.pods && replicas && is_ordered(workload) && !updates_on_delete(workload.tree))
+      actions.push_back(steps::delete_broken(workload, *replicas));
   }
 
   // A workload that is created without a replica count gets one pod. Without the live count, only the autoscaler's maximum stops no pod.

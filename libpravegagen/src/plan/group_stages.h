@@ -37,7 +37,7 @@ struct Group {
 
 // A restart of pods whose template does not change (restart.h).
 struct Restart {
-  std::string reason = {};  // The end of the stage title.
+  std::string reason = {};                               // The end of the stage title.
   std::vector<const ComparedObject*> certificates = {};  // The Certificates that the pods must load.
 };
 
@@ -58,8 +58,8 @@ struct RolloutState {
   std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
   std::optional<Upgrade> last_upgrade = {};
   std::set<const ComparedObject*> postponed_resizes = {};  // See ensemble_size.h.
-  bool is_installing = false;  // The plan creates a workload.
-  std::vector<const ComparedObject*> late_waits = {};  // The workloads that are awaited after all changes (gates.h).
+  bool is_installing = false;                              // The plan creates a workload.
+  std::vector<const ComparedObject*> late_waits = {};      // The workloads that are awaited after all changes (gates.h).
 };
 
 // Whether the field, or a field below it, differs.

@@ -3,20 +3,20 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
-#include <set>
 
 #include "change/comparison.h"
-#include "health/server_settings.h"
-#include "operations/live_fields.h"
-#include "operations/steps.h"
-#include "text/trim.h"
 #include "change/volumes.h"
 #include "compare/ownership.h"
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
+#include "operations/live_fields.h"
+#include "operations/steps.h"
 #include "plan/group_stages.h"
 #include "plan/replacement.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -74,7 +74,8 @@ class PodChecks {
 
   Stops pods_stopped_by(const Action& action, const ComparedObject& workload, bool is_rollback) {
     if (action.is<op::DeleteBrokenPods>()) return Stops::broken_pods;
-    if (action.is<op::ReplacePods>() || action.is<op::Restart>()) return workload.kind == "StatefulSet" ? Stops::each_pod : Stops::by_rollout;
+    if (action.is<op::ReplacePods>() || action.is<op::Restart>())
+      return workload.kind == "StatefulSet" ? Stops::each_pod : Stops::by_rollout;
     // The bookies of a StatefulSet without replicas have been decommissioned.
     if (action.is<op::Delete>()) return action.preconditions.replicas == std::vector<std::int64_t>{0} ? Stops::nothing : Stops::all_pods;
     if (const auto* scale = std::get_if<op::Scale>(&action.operation)) return scale->replicas == 0 ? Stops::all_pods : Stops::nothing;
@@ -117,7 +118,8 @@ class PodChecks {
     const bool adopts_pods = live == nullptr && !input_.after.empty();
     if (deleted.empty() || is_rollback || adopts_pods) return;
     block(Code::terminating_claims, workload,
-          "this plan stops its pods, and Kubernetes then completes the deletion of their PVCs: " + join({deleted.begin(), deleted.end()}, ", "),
+          "this plan stops its pods, and Kubernetes then completes the deletion of their PVCs: " +
+              join({deleted.begin(), deleted.end()}, ", "),
           is_ensemble(workload) || is_bookies(workload)
               ? "first replace one pod at a time with `pravegagen apply --replace=POD`, which restores its data from the other servers"
               : "set persistentVolumeReclaimPolicy: Retain on the PersistentVolume, stop the segment stores, and bind a new PVC to it");
@@ -129,7 +131,8 @@ class PodChecks {
     const ComparedObject* running = before_.find(workload) != nullptr ? before_.find(workload) : &workload;
     if (workload.kind != "StatefulSet" || server_container(*running) == nullptr) return;
     const std::vector<effective::DataDirectory>& directories = running_config(*running).directories;
-    const auto directory = std::ranges::find(directories, effective::Volume::Kind::empty_dir, [](const auto& one) { return one.volume.kind; });
+    const auto directory =
+        std::ranges::find(directories, effective::Volume::Kind::empty_dir, [](const auto& one) { return one.volume.kind; });
     // A teardown without any PVC leaves nothing that depends on this data.
     if (directory == directories.end() || (input_.after.empty() && !has_volumes())) return;
     const std::int64_t members = std::min(desired_replicas(running->tree), desired_replicas(workload.tree));
@@ -139,7 +142,8 @@ class PodChecks {
     if (is_replicated && !is_acknowledged) action.preconditions.ready_copies = needed;
     const change::ObjectList pods = change::workload_pods(workload, live_.index());
     const auto is_pending = [](const ComparedObject* pod) { return at(pod->tree, "status").text_at("phase") == "Pending"; };
-    const bool has_no_data = pods.empty() ? !input_.state.empty() && live_.find(workload) == nullptr : std::ranges::all_of(pods, is_pending);
+    const bool has_no_data =
+        pods.empty() ? !input_.state.empty() && live_.find(workload) == nullptr : std::ranges::all_of(pods, is_pending);
     const std::int64_t ready = std::ranges::count_if(pods, [](const ComparedObject* pod) { return is_pod_ready(pod->tree); });
     const bool has_copies = is_replicated && (pods.empty() || ready >= needed);
     if (is_rollback || (!is_acknowledged && (has_no_data || has_copies))) return;
@@ -194,7 +198,8 @@ class PodChecks {
     for (const ReadyPods& peer : required.ready_pods) count += peer.replicas;
     const ComparedObject* old = before_.find(workload);
     const bool was_alone = old != nullptr && replicas_of(*old) == 1 && required.ready_pods.empty() && !action.is<op::Restart>();
-    if (count == 1 || was_alone) stage.disrupt(title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
+    if (count == 1 || was_alone)
+      stage.disrupt(title_of(workload) + " has only one pod, so its clients wait until that pod is ready again.");
     if (is_ensemble(workload) && count == 2)
       stage.disrupt("A ZooKeeper ensemble of two members has no quorum while one of them restarts, so writes pause.");
     const std::optional<std::int64_t> size = is_bookies(workload) ? ensemble_size(workload) : std::nullopt;
@@ -237,7 +242,7 @@ class PodChecks {
   ObjectIndex before_;
   ObjectIndex after_;
   std::optional<std::map<std::string, std::int64_t>> sizes_;  // By namespace and ledger path.
-  std::set<std::string> unwritten_templates_;  // The workloads whose new pod template no earlier action has written.
+  std::set<std::string> unwritten_templates_;                 // The workloads whose new pod template no earlier action has written.
   std::optional<change::Volumes> volumes_;
   // Several actions in a row need the same configuration.
   const ComparedObject* configured_ = nullptr;

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "change/volumes.h"
 #include "compare/ownership.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
-#include "change/volumes.h"
 
 namespace pvg {
 
@@ -33,7 +33,8 @@ std::vector<ComparedObject> omit_moved_stores(RolloutInput& input) {
   std::vector<ComparedObject> out;
   for (const ComparedObject& set : input.after) {
     const bool is_store = set.kind == "StatefulSet" && set.node->component == Component::segment_store;
-    if (!is_store || std::ranges::count(input.moved_storage, cluster_of(set)) == 0 || ObjectIndex(input.before).find(set) == nullptr) continue;
+    if (!is_store || std::ranges::count(input.moved_storage, cluster_of(set)) == 0 || ObjectIndex(input.before).find(set) == nullptr)
+      continue;
     treat_as_absent(set, input);
     std::erase_if(input.state, [&](const ComparedObject& pod) {
       return pod.kind == "Pod" && pod.namespace_ == set.namespace_ && change::has_numbered_name(pod, set.name);
@@ -49,7 +50,8 @@ void stop_moved_stores(const std::vector<ComparedObject>& sets, Stages& stages) 
   stage.title = "Stop all segment stores before their data moves";
   stage.component = component_text(Component::segment_store);
   stage.disrupt(
-      "Clients cannot connect until the new segment stores run. Data that reaches the old location after your copy is lost, so copy it while "
+      "Clients cannot connect until the new segment stores run. Data that reaches the old location after your copy is lost, so copy it "
+      "while "
       "the segment stores are stopped.");
   for (const ComparedObject& set : sets) {
     stage.actions.push_back(steps::remove_with_pods(set));

@@ -10,13 +10,13 @@
 #include "model/scripts.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/bookie_removal.h"
 #include "plan/gates.h"
 #include "plan/server_jobs.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "status/server_report.h"
 #include "text/trim.h"
-#include "plan/bookie_removal.h"
 
 namespace pvg {
 

@@ -29,12 +29,12 @@
 #include "plan/live_claims.h"
 #include "plan/placement_order.h"
 #include "plan/pod_checks.h"
+#include "plan/recreation.h"
 #include "plan/references.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
-#include "plan/recreation.h"
 
 namespace pvg {
 

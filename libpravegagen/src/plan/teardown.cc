@@ -14,13 +14,13 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/conflicts.h"
+#include "plan/pod_checks.h"
 #include "plan/teardown_checks.h"
 #include "plan/teardown_jobs.h"
 #include "plan/volume_record.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "plan/pod_checks.h"
 
 namespace pvg {
 
@@ -297,7 +297,8 @@ void protect_kept_data(const TeardownInput& input, const std::vector<ComparedObj
     check_finished(set, state, out);
     const bool is_accepted = std::ranges::count(input.accepted, code_text(Code::unfinished_change) + "=" + title_of(set)) > 0;
     if (is_bookies(set) && !is_accepted)
-      out.expected.push_back({.object = reference_of(set), .states = {}, .claim_labels = at(set.tree, {"spec", "selector", "matchLabels"})});
+      out.expected.push_back(
+          {.object = reference_of(set), .states = {}, .claim_labels = at(set.tree, {"spec", "selector", "matchLabels"})});
   }
   std::erase_if(out.blockers, [&](const Blocker& blocker) {
     const bool is_accepted = std::ranges::count(input.accepted, blocker.name()) > 0;

@@ -1,22 +1,22 @@
 #include "plan/teardown_checks.h"
 
 #include <algorithm>
-#include <set>
 #include <map>
+#include <set>
 
 #include "change/comparison.h"
 #include "change/stored_config.h"
 #include "change/volumes.h"
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "plan/bookie_removal.h"
 #include "plan/conflicts.h"
 #include "plan/references.h"
+#include "plan/server_jobs.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "plan/bookie_removal.h"
-#include "plan/server_jobs.h"
-#include "health/server_settings.h"
 
 namespace pvg {
 
@@ -157,7 +157,11 @@ std::string unproven_note(const ComparedObject& object) {
 void check_finished(const ComparedObject& set, const LiveState& live, Stages& out) {
   if (!is_bookies(set) || (live.find(set) == nullptr && change::workload_pods(set, live.index()).empty())) return;
   const auto block = [&](const std::string& cause) {
-    out.blockers.push_back({Risk::data_loss, Code::unfinished_change, title_of(set), {}, cause + ", so the cluster could not start again",
+    out.blockers.push_back({Risk::data_loss,
+                            Code::unfinished_change,
+                            title_of(set),
+                            {},
+                            cause + ", so the cluster could not start again",
                             "finish the change with `pravegagen apply` first"});
   };
   std::int64_t bookies = 0;
@@ -169,8 +173,10 @@ void check_finished(const ComparedObject& set, const LiveState& live, Stages& ou
   std::map<std::string_view, std::int64_t> added;
   for (const ComparedObject& claim : live.objects()) {
     const std::string_view volume = std::string_view(claim.name).substr(0, claim.name.rfind("-" + set.name + "-"));
-    const bool is_ledger_claim = claim.kind == "PersistentVolumeClaim" && claim.namespace_ == set.namespace_ && volume.starts_with("ledger-");
-    if (is_ledger_claim && change::has_numbered_name(claim, concat({volume, "-", set.name})) && change::has_selector_labels(claim, set)) ++added[volume];
+    const bool is_ledger_claim =
+        claim.kind == "PersistentVolumeClaim" && claim.namespace_ == set.namespace_ && volume.starts_with("ledger-");
+    if (is_ledger_claim && change::has_numbered_name(claim, concat({volume, "-", set.name})) && change::has_selector_labels(claim, set))
+      ++added[volume];
   }
   for (const auto& [volume, count] : added) {
     if (count < bookies) return block(concat({"only some bookies have the new volume ", volume}));

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "compare/ownership.h"
-#include "plan/teardown.h"
 #include "health/live_state.h"
+#include "plan/teardown.h"
 
 namespace pvg {
 

@@ -5,11 +5,11 @@
 #include "compare/foreign_fields.h"
 #include "compare/object_shapes.h"
 #include "graph/images.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "resources/object_names.h"
 #include "resources/version.h"
 #include "text/trim.h"
-#include "operations/live_fields.h"
 
 namespace pvg {
 

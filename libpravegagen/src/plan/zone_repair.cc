@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "compare/workload_change.h"
+#include "health/server_settings.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/gates.h"
 #include "plan/server_jobs.h"
 #include "plan/workload_steps.h"
-#include "health/server_settings.h"
 
 namespace pvg {
 

@@ -121,7 +121,8 @@ class ActionText {
     }
     const bool checks_each_pod = action_.is<op::ReplacePods>() || (action_.is<op::Restart>() && object_.kind == "StatefulSet");
     // delete_selected sets the variable `name`.
-    if (required.keeps_claims && !checks_each_pod) checks.push_back(call("claims_intact") + (object_.name.empty() ? " \"$name\"" : quoted_words({name_})));
+    if (required.keeps_claims && !checks_each_pod)
+      checks.push_back(call("claims_intact") + (object_.name.empty() ? " \"$name\"" : quoted_words({name_})));
     if (required.asks_servers && !checks_each_pod)
       checks.push_back(call("servers_serve", {object_.kind == "Pod" ? object_.name : ""}) + required_sets());
     command_ = concat({"preconditions() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});

@@ -14,8 +14,8 @@
 #include "plan/references.h"
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
-#include "value/reader.h"
 #include "value/json_writer.h"
+#include "value/reader.h"
 
 namespace pvg::reconcile {
 

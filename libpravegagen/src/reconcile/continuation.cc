@@ -88,8 +88,8 @@ std::optional<NextStep> continue_plan(execution::Execution& plan, const Observat
       break;
     case Verdict::stalled:
       step.reason = "Timeout";
-      step.message +=
-          concat({". ", last.detail, ". There has been no progress for ", std::to_string(seen.policy.stall_seconds / 60), " minutes", way_out});
+      step.message += concat(
+          {". ", last.detail, ". There has been no progress for ", std::to_string(seen.policy.stall_seconds / 60), " minutes", way_out});
       break;
     case Verdict::failed:
       step.reason = "JobFailed";

@@ -5,7 +5,9 @@
 
 #include "commands/plan.h"
 #include "compare/object_shapes.h"
+#include "compare/ownership.h"
 #include "compare/workload_change.h"
+#include "execution/conditions.h"
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "plan/owners.h"
@@ -16,8 +18,6 @@
 #include "reconcile/tolerance.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
-#include "execution/conditions.h"
-#include "compare/ownership.h"
 
 namespace pvg {
 

@@ -3,18 +3,18 @@
 #include <algorithm>
 #include <utility>
 
+#include "change/volumes.h"
 #include "compare/live_objects.h"
 #include "compare/ownership.h"
 #include "compare/workload_change.h"
 #include "execution/writes.h"
 #include "graph/images.h"
+#include "health/live_state.h"
 #include "operations/live_fields.h"
 #include "program/metadata.h"
 #include "reconcile/resource_status.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "health/live_state.h"
-#include "change/volumes.h"
 
 namespace pvg::reconcile {
 
@@ -329,12 +329,14 @@ Value::List finalizer_writes(const ResourceGroup& group, const std::vector<Compa
   for (std::size_t i = group.size(); i-- > 0;) {
     const Value& resource = group[i].resource;
     if (is_being_deleted(resource) != of_deleted_members) continue;
-    const bool keeps_claims = !of_deleted_members && !is_needed && (expects_owned_claims(resource, objects) || holder_of_deleted_claims(resource, objects) != nullptr);
+    const bool keeps_claims = !of_deleted_members && !is_needed &&
+                              (expects_owned_claims(resource, objects) || holder_of_deleted_claims(resource, objects) != nullptr);
     const bool is_current = has_data_finalizer(resource) == is_needed && has_claims_finalizer(resource) == keeps_claims;
     if (is_current && !has_upstream_finalizer(resource)) continue;
     Value::List names = items(at(resource, {"metadata", "finalizers"}));
     erase_if(names, [](const Value& name) {
-      return !name.is_string() || name.string() == kDataFinalizer || name.string() == kClaimsFinalizer || name.string().starts_with(kOperatorFinalizer);
+      return !name.is_string() || name.string() == kDataFinalizer || name.string() == kClaimsFinalizer ||
+             name.string().starts_with(kOperatorFinalizer);
     });
     if (is_needed) names.push_back(kDataFinalizer);
     if (keeps_claims) names.push_back(kClaimsFinalizer);

@@ -23,7 +23,7 @@ void observe_into(const ComparedObject& object, ObservedObjects& objects) {
 
 // The log of a segment store also explains why its pod is not ready.
 std::vector<health::Server> queried_servers(const ClusterName& cluster, const std::vector<ComparedObject>& live,
-                                          const ObservedObjects& objects) {
+                                            const ObservedObjects& objects) {
   std::vector<health::Server> out;
   for (const ComparedObject& pod : live) {
     const bool is_running = at(pod.tree, "status").text_at("phase") == "Running" && !is_being_deleted(pod.tree) && !is_stuck(pod.tree);

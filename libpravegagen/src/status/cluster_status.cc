@@ -42,7 +42,8 @@ struct Members {
 // Returns how many pods of the servers do not return without a user.
 std::int64_t blocked_pods(const Members& members) {
   return std::ranges::count_if(members.objects, [](const ObservedObject* one) {
-    return one->pod && (!one->pod->is_ready || one->pod->is_going) && std::ranges::count(one->troubles, Weight::blocks, &Trouble::weight) > 0;
+    return one->pod && (!one->pod->is_ready || one->pod->is_going) &&
+           std::ranges::count(one->troubles, Weight::blocks, &Trouble::weight) > 0;
   });
 }
 

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "health/segment_store_log.h"
 #include "model/scripts.h"
 #include "operations/live_fields.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
-#include "health/segment_store_log.h"
 
 namespace pvg {
 

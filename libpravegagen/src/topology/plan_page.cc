@@ -88,7 +88,9 @@ Risk shown_risk(const Stage& stage) {
   return std::max(stage.risk, stage.has_irreversible_action() ? Risk::irreversible : stage.pauses_clients ? Risk::rolling : Risk::none);
 }
 
-std::string impact_badge(const Stage& stage) { return tagged("span class=\"badge " + risk_class(shown_risk(stage)) + "\"", stage.impact()); }
+std::string impact_badge(const Stage& stage) {
+  return tagged("span class=\"badge " + risk_class(shown_risk(stage)) + "\"", stage.impact());
+}
 
 std::string highest_impact(const Stage& stage) {
   const bool has_irreversible_step = stage.has_irreversible_action() && stage.risk < Risk::irreversible;
