@@ -248,7 +248,7 @@ node_lane(credentials "users, certificates and tokens" secrets renewal token-plu
 node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies)
 node_lane(failures "lost nodes and full volumes" power waiting full-journal full-journals full-ledgers)
 node_lane(server-health "ready pods whose servers cannot be spared" server-checks operator-server-checks)
-node_lane(incidents "clusters that stay broken" incidents operator-incidents lost-quorum)
+node_lane(broken-clusters "clusters that stay broken" incidents operator-incidents lost-quorum)
 node_lane(lost-data "lost volumes and metadata" replace unknown-data unknown-data-4.14 known-data-tls)
 node_lane(sustained-load "sustained writes" load-laptop load-replicated load-memory)
 node_lane(default-load "sustained writes with the defaults, and with a slow bookie" load-defaults slow-bookie)

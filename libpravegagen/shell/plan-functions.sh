@@ -416,6 +416,7 @@ parse_members() {
 
 # The two logs are read as in src/health/segment_store_log.cc.
 ask_segment_stores() {
+  #shellcheck disable=SC2016 # This is awk code.
   local pod state between='function between(before, after, rest) {
     rest = index($0, before) ? substr($0, index($0, before) + length(before)) : ""
     return substr(rest, 1, index(rest, after) - 1) }'

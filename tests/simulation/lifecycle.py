@@ -8,6 +8,7 @@ import random
 import re
 
 import bystanders
+import convergence
 import events
 import safety
 from cluster.objects import PVC, at, is_deleting, merged
@@ -79,9 +80,11 @@ def resolve_doubts(world, delete_data):
     """After a teardown, the user deletes or labels the PVCs whose owner was unclear."""
     bystanders.remove_obstacles(world)
     for claim in bystanders.own(world, PVC):
-        if delete_data:
+        is_acquired = claim.uid in world.cluster.acquired
+        is_of_removed_member = claim.name.startswith("data-zk") and claim.name.removeprefix("data-") not in convergence.desired_pods(world)
+        if delete_data or (is_acquired and is_of_removed_member):
             world.cluster.remove(claim)
-        elif claim.uid in world.cluster.acquired:
+        elif is_acquired:
             world.cluster.patch(PVC, claim.name, {"metadata": {"labels": {"app.kubernetes.io/managed-by": "pravegagen"}}})
 
 

@@ -98,11 +98,11 @@ std::string missing_approval(const Plan& plan, std::string_view rendered_digest,
   }
   std::string objects;
   for (const ObjectDifference& difference : plan.differences) objects += (objects.empty() ? ": " : "; ") + differing_object(difference);
-  return concat(
-      {"The cluster differs from the rendered objects in a way that no spec has requested, for example after a manual change or an "
-       "operator upgrade",
-       objects, ". These stages need approval: ", join(stages, "; "),
-       ". To start them, set the annotation pravegagen.io/approve=", digest});
+  constexpr std::string_view kCause =
+      "The cluster differs from the rendered objects in a way that no spec has requested, for example after a manual change or an "
+      "operator upgrade";
+  return concat({kCause, objects, ". These stages need approval: ", join(stages, "; "),
+                 ". To start them, set the annotation pravegagen.io/approve=", digest});
 }
 
 }  // namespace pvg::reconcile

@@ -113,8 +113,12 @@ NextStep decide(GroupPass& pass) {
   const bool is_deleting = std::ranges::any_of(group, [](const GroupMember& member) { return is_being_deleted(member.resource); });
   // Even a paused group releases its PVCs, because deleting its resource would otherwise delete them.
   Value::List writes = release_claims(group, space.objects);
-  if (writes.empty() && (!is_paused || space.is_terminating))
-    writes = finalizer_writes(group, space.objects, space.is_terminating && is_deleting);
+  // One finalizer protects all PVCs until they are released. If the API server rejects it, that must not delay their release.
+  if ((writes.empty() || write_failure(pass).empty()) && (!is_paused || space.is_terminating)) {
+    const bool releases_resources = space.is_terminating && is_deleting;
+    Value::List finalizers = finalizer_writes(group, space.objects, releases_resources);
+    if (!finalizers.empty()) writes = std::move(finalizers);
+  }
   if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
   // Kubernetes deletes everything in the namespace, and rejects new objects.
   if (space.is_terminating) return {};

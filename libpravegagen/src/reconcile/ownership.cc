@@ -100,6 +100,10 @@ bool shows_operator_mode(const ComparedObject& object, const Value& resource) {
 // In operator mode, the volumeClaimTemplates name the resource as their owner, so Kubernetes would delete a new PVC with the resource.
 bool expects_owned_claims(const Value& resource, const std::vector<ComparedObject>& objects) {
   const auto is_owner = [&](const Value& owner) { return owner.text_at("uid") == metadata_text(resource, "uid"); };
+  const auto is_owned_claim = [&](const ComparedObject& one) {
+    return one.kind == "PersistentVolumeClaim" && std::ranges::any_of(items(at(one.tree, {"metadata", "ownerReferences"})), is_owner);
+  };
+  if (std::ranges::any_of(objects, is_owned_claim)) return true;
   for (const ComparedObject& set : objects) {
     for (const Value& claim : items(at(set.tree, {"spec", "volumeClaimTemplates"}))) {
       if (std::ranges::none_of(items(at(claim, {"metadata", "ownerReferences"})), is_owner)) continue;

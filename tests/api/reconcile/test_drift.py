@@ -48,6 +48,18 @@ class DriftTest(OperatorCase):
         self.assertEqual(self.condition(ZK, "Stalled").get("reason"), "ApprovalRequired")
         return self.condition(ZK, "Stalled")["message"].rpartition("=")[2]
 
+    def test_scale_up_leaves_an_approval_pending(self) -> None:
+        self.install()
+        self.edit_pods("bk-bookie")
+        self.settle()
+        pods, count = self.cluster.uids("Pod"), self.replicas("bk-bookie")
+        self.cluster.patch(*BK, {"spec": {"replicas": count + 1}})
+        self.settle()
+        spec = self.cluster.get("StatefulSet", "bk-bookie")["spec"]
+        self.assertEqual((spec["replicas"], spec["template"]["spec"]["terminationGracePeriodSeconds"]), (count + 1, 77))
+        self.assertLessEqual(pods.items(), self.cluster.uids("Pod").items())
+        self.assertEqual(self.condition(BK, "Stalled").get("reason"), "ApprovalRequired")
+
     def test_repairs_precede_every_obstacle(self) -> None:
         self.install()
         start = self.cluster

@@ -107,3 +107,37 @@ class Repair(unittest.TestCase):
                              ([CHANGES, "Starting container 1 failed: {}"] * 2, "blocked"), ([STOPPED, CHANGES, STARTED] * 2, "blocked")):
             self.report(STORE, log="".join(f"INFO ZKSegmentContainerMonitor - {line}\n" for line in lines))
             self.assertIn(f"PravegaCluster pv in namespace streams: {state}", self.ask("status").stdout)
+
+    def test_offline_segment_container_blocks(self):
+        offline = "INFO DurableLog - DurableLog[1]: Started (OFFLINE).\n"
+        retry = "ERROR DurableLog - DurableLog[1] Recovery FAILED.\nio.pravega.segmentstore.storage.DataLogDisabledException: BookKeeperLog is disabled.\n"
+        registered = f"INFO ZKSegmentContainerMonitor - {STARTED}\n"
+        for log, count in ((retry + offline + registered, 1), (retry, 1), (f"{retry}INFO RecoveryProcessor - RecoveryProcessor[1] Recovery completed.\n{registered}", 0)):
+            self.report(STORE, log=log)
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("SegmentContainerOffline: segment containers are offline (1)")), (count, count), log)
+
+    def test_two_leaders_block(self):
+        for name, code in (("zk-0", 0), ("zk-2", 1)):
+            self.report(name, state="serving", leader=True)
+            self.live[f"report of {name}"] = self.live.pop("report")
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("SeveralLeaders")), (code, code))
+
+    def test_restart_with_exit_code_0_is_reported(self):
+        self.live["bk-bookie-1"]["status"]["containerStatuses"] = [
+            {"name": "bookie", "restartCount": 7, "ready": True, "state": {"running": {}}, "lastState": {"terminated": {"exitCode": 0, "reason": "Completed"}}}]
+        self.assertIn("Restarted: container bookie: restarts: 7", self.ask("status").stdout)
+
+    def test_member_that_cannot_read_its_data_is_never_replaced(self):
+        self.crash()
+        self.live["zk-1"]["status"] = self.live.pop("bk-bookie-1")["status"]
+        self.live["zk-1"]["status"]["containerStatuses"][0]["name"] = "zookeeper"
+        self.report("zk-1", log="java.io.IOException: Unreasonable length = 2097200\n")
+        self.assertIn("MaxBufferTooLow", self.ask("status").stdout)
+        self.assertNotIn("--replace", self.ask("status").stdout)
+
+    def test_rewritten_image_tag_is_no_upgrade(self):
+        for pod in (one for one in self.live.values() if one["kind"] == "Pod"):
+            pod["spec"] = {**pod["spec"], "containers": [{**one, "image": f"{one['image']}-mirrored"} for one in pod["spec"]["containers"]]}
+        self.assertEqual(self.ask("status").stdout.count("PodsReady=True Upgrading=False"), 3)

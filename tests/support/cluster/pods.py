@@ -1,4 +1,5 @@
 """The scheduler, the binding of PersistentVolumes, and the kubelet."""
+from __future__ import annotations
 
 import re
 import typing

@@ -61,5 +61,19 @@ def client_side(s: SmallCluster) -> None:
     other_manager(s, "")
 
 
+def client_side_bookies(s: SmallCluster) -> None:
+    """a rollout keeps the fields of another manager although the installer owns `rollingUpdate`"""
+    s.deploy(s.deployment({}, kinds=(ZK, BK)), "")
+    pod = {"spec": {"containers": [{"name": "bookie", "env": [{"name": "RELOADED", "value": "theirs"}]}]}}
+    s.run(f"kubectl patch statefulset/bk-bookie --field-manager=reloader -p {shlex.quote(json.dumps({'spec': {'template': pod}}))}")
+    s.settle()
+    s.cluster.file("old", s.resources)
+    s.edit({(BK, "spec/options"): {"openFileLimit": "4321"}})
+    s.run("pravegagen plan --old old.yaml -o script input.yaml >plan.sh; bash plan.sh" if s.executor == "offline" else "")
+    expect('"theirs"' in json.dumps(s.objects("StatefulSet")["bk-bookie"]["spec"]), "the variable of the other manager is gone")
+    s.expect_no_changes()
+
+
 # The executor `offline` is the script of a plan that has not seen the cluster.
-SCENARIOS: Scenarios = {admission: BOTH, other_manager: (*BOTH, "offline"), client_side: (*BOTH, "offline")}
+SCENARIOS: Scenarios = {admission: BOTH, other_manager: (*BOTH, "offline"), client_side: (*BOTH, "offline"),
+                        client_side_bookies: (*BOTH, "offline")}
