@@ -14,6 +14,7 @@ from scenarios import (
     HARDENED,
     NO_CHANGE,
     OPERATOR_MODE,
+    UPSTREAM_BOOKKEEPER,
     ZOOKEEPER,
     Change,
     Deployment,
@@ -155,6 +156,13 @@ class ApplyTest(CommandIncidents, unittest.TestCase):
             code, output, _ = self.driver.command(gateway, self.world.input, "apply")
         self.assertEqual((code != 0, self.writes("delete Pod/")), (True, []))
         self.assertIn("[rolling update]", output.rpartition("Summary:")[2])
+
+    def test_scale_down_finishes_a_rollout(self):
+        self.start(UPSTREAM_BOOKKEEPER, upgrade(BK, "0.13.0") + scale(BK, 4))
+        for manifest in self.driver.render(Input(UPSTREAM_BOOKKEEPER, upgrade(BK, "0.13.0"))):
+            self.cluster.apply(manifest)
+        self.cluster.settle()
+        self.finish()
 
     def test_forbidden_queries_are_announced_before_the_confirmation(self):
         self.start(HARDENED, restart("bookie") + scale(BK, 6))

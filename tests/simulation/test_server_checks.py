@@ -4,11 +4,13 @@ import unittest
 
 import events
 import pytest
+from cluster import Cluster
 from cluster.objects import PVC, at
+from cluster.pods import create_nodes
 from cluster.resources import BK, PV, ZK
 from scenario_case import ScenarioCase, crash
-from scenarios import CONFIGURE_ZOOKEEPER, HARDENED, LARGE_ZOOKEEPER, ZOOKEEPER, Change, replace, restart, scale, upgrade, volume
-from world import Event, KilledError
+from scenarios import CONFIGURE_ZOOKEEPER, HARDENED, LARGE_ZOOKEEPER, NO_CHANGE, ZOOKEEPER, Change, replace, restart, scale, upgrade, volume
+from world import Event, KilledError, World
 
 pytestmark = pytest.mark.usefixtures("driver")
 UPGRADE_BOOKIES = upgrade(BK, "4.17.4")
@@ -114,6 +116,11 @@ class ServerChecks(ScenarioCase):
         self.start(HARDENED, scale(ZK, 5) + UPGRADE_BOOKIES)
         self.cluster.rejected_pods.add("zk-4")
         self.assert_blocked("zk|4 of 5")
+
+    def test_installation_waits_for_zookeeper(self):
+        self.cluster = Cluster(create_nodes(HARDENED.nodes))
+        self.world, self.cluster.holds_pods = World(self.driver, HARDENED, NO_CHANGE, self.cluster), True
+        self.assertEqual((self.driver.run(self.world).state, list(self.cluster.uids("StatefulSet"))), ("blocked", ["zk"]))
 
     def test_recovery_waits_for_the_new_bookie(self):
         self.start(HARDENED, replace("bk-bookie-1"))

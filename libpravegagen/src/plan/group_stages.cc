@@ -238,7 +238,8 @@ class GroupPlanner {
     // The removal ends with an exact update, which resets the annotations.
     const auto is_more_than_annotation = [](const FieldChange& field) { return !is_at_or_below(field.path, "metadata.annotations"); };
     const bool is_only_fewer = is_stepwise && std::ranges::count_if(change.difference->fields, is_more_than_annotation) == 1;
-    if (!is_only_fewer) {
+    const bool has_pods_to_replace = updates_on_delete(change.after->tree) && state_.live.has_outdated_pods(*change.after);
+    if (!is_only_fewer || has_pods_to_replace) {
       add_change(group, change, what, is_stepwise, std::move(stage));
     } else if (!stage.actions.empty()) {
       stage.title = supports_title(group);

@@ -73,7 +73,7 @@ def plans(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 def disable_container(stack: Stack, number: int) -> None:
     compiled = base64.b64encode((Store(print).compiled(HERE / "DisableLog.java", "pravega") / "DisableLog.class").read_bytes()).decode()
     script = 'base64 -d >/tmp/DisableLog.class && java -XX:TieredStopAtLevel=1 -Xmx128m -cp "/tmp:$(cat /opt/classpath)" DisableLog "$@"'
-    stack.kubectl("exec", "-i", STORE, "--", "env", "-u", "JAVA_TOOL_OPTIONS", "bash", "-c", script, "disable", LEDGERS, number, text=compiled)
+    stack.kubectl("exec", "-i", STORE, "--", "env", "-u", "JAVA_TOOL_OPTIONS", "sh", "-c", script, "disable", LEDGERS, number, text=compiled)
 
 
 def offline_container(owner: Owner) -> None:
