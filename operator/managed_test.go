@@ -110,7 +110,7 @@ func (o *testOperator) Reconcile(ctx context.Context, request ctrl.Request) (ctr
 }
 
 func (m *managed) checkPermission(err error) {
-	if isStatus(err, 403) && !strings.Contains(err.Error(), "being terminated") {
+	if isStatus(err, 403) && !strings.Contains(err.Error(), "being terminated") && !strings.Contains(err.Error(), "simulated pods") {
 		m.Errorf("the chart lacks a permission: %v", err)
 	}
 }

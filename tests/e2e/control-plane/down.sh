@@ -17,6 +17,7 @@ half_made() {
 }
 
 # Whoever writes before whoever is written to, so that nothing waits on a peer that is gone.
+stop kubelet
 stop kwok
 stop kube-scheduler
 if [[ ${1:-} == --purge ]] && live_pid kube-apiserver >/dev/null; then

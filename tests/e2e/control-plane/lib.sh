@@ -24,7 +24,7 @@ port_apiserver=$((base + 3))
 port_kcm=$((base + 7))
 port_scheduler=$((base + 9))
 port_kwok=$((base + 10))
-port_kubelet=$((base + 11)) # Nothing listens here, so a request for a log or an exec fails at once and stays on this host.
+port_kubelet=$((base + 11)) # Requests for a log or an exec stay on this host.
 
 say() { printf '%s\n' "plane: $*" >&2; }
 die() { say "$*"; exit 1; }

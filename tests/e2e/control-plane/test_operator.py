@@ -74,6 +74,7 @@ def test_scenarios(start_plane, programs, pytestconfig):
 
 
 @pytest.mark.parametrize("name", ["SettledClusters", "UnrelatedPods"])
-def test_benchmark(start_plane, programs, pravegagen, name):
+def test_benchmark(start_plane, programs, pravegagen, monkeypatch, name):
     """Measures the operator with 100 ZookeeperClusters, and with 5,000 unrelated pods."""
+    monkeypatch.setenv("PLANE_OWN_KUBELET", "1" if name == "SettledClusters" else "0")
     run_go_tests(start_plane, programs, "-measure", f"-pravegagen={pravegagen}", f"-test.run={name}")

@@ -221,6 +221,11 @@ EOF
 ((zones <= 26)) || die "at most 26 zones: each is named by a letter"
 ((nodes <= 240)) || die "at most 240 nodes: each has an address in 192.0.2.0/24"
 node_objects | kc apply --validate=false -f - >/dev/null
+# A plan waits while its queries fail, so they are forbidden, unless a test answers them on the kubelet's port.
+if [[ ${PLANE_OWN_KUBELET:-0} != 1 ]]; then
+  launch kubelet python3 "$here/kubelet.py" "$port_kubelet" "$pki/apiserver.crt" "$pki/apiserver.key"
+  kc apply -f "$here/no-exec.yaml" >/dev/null
+fi
 for name in kube-controller-manager kube-scheduler kwok; do
   case $name in
     kube-controller-manager) url=https://127.0.0.1:$port_kcm/healthz ;;

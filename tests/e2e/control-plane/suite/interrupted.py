@@ -33,6 +33,8 @@ MOST_ROUNDS = 40
 
 
 class Killed(Cluster):
+    retired = frozenset()
+
     def __init__(self, plane, pravegagen, namespace, folder):
         super().__init__(plane, pravegagen, namespace, folder)
         self.program = self.folder / "kubectl"
@@ -66,11 +68,13 @@ class Killed(Cluster):
         return code == 0
 
     def claims_without_copies(self):
-        """Claims of bookies that a script deletes without having seen that their ledgers have all copies."""
-        seen, found = False, []
+        """Returns the PVC deletions of the last script for which no script has seen that the bookie's ledgers are copied."""
+        found = []
         for line in (self.folder / "commands").read_text().splitlines():
-            seen = seen or bool(re.match(r"0 .*wait --for=condition=complete job/bk-bookie-\d+-(retire|decommission)", line))
-            if re.match(r"\d+ .*delete .*persistentvolumeclaims?/.*-bk-bookie-", line) and not seen:
+            if job := re.match(r"0 .*wait --for=condition=complete job/(bk-bookie-\d+)-(drain|retire)", line):
+                self.retired = self.retired | {job[1]} if job[2] == "retire" else self.retired - {job[1]}
+            claim = re.match(r"\d+ .*delete .*persistentvolumeclaims?/.*-(bk-bookie-\d+)", line)
+            if claim and claim[1] not in self.retired:
                 found.append(f"without copies: {line}")
         return found
 
