@@ -147,18 +147,6 @@ require_ours() {
   for object; do is_ours "$object" || abort "$object belongs to another application, so it was not changed (PVG1916)."; done
 }
 
-# Usage: require_finished SET SELECTOR. It mirrors check_finished in src/plan/teardown_checks.cc.
-require_finished() {
-  local cause
-  read_fields '{.items[*].metadata.name}' pod -l "$2"
-  [[ " $fields" == *" $1-"[0-9]* ]] || return 0
-  read_fields '{range .items[*]}{.metadata.name} {.metadata.annotations.pravegagen\.io/decommissioned}{"\n"}{end}' persistentvolumeclaim -l "$2"
-  cause=$(awk -v suffix="-$1-[0-9]+\$" '{ volume = $1 } sub(suffix, "", volume) { if ($2) retired = $1; if (volume ~ /^ledger/) count[volume]++ }
-    END { for (one in count) if (count[one] < count["ledger"]) print "Only some bookies have the new volume " one
-          if (retired) print "The bookie of " retired " is decommissioned" }' <<<"$fields") || exit
-  [ -z "$cause" ] || abort "${cause%%$'\n'*}, so the cluster could not start again (PVG1923). Finish the change with pravegagen apply first."
-}
-
 was_not_created() { is_absent "$1" || plan_outdated "$1 has been created"; }
 
 is_ready() {
@@ -372,6 +360,22 @@ ask() {
   if fields=$(set -o pipefail; { kube "$@" 2>&1 >&3 | sed -nE "$denial"; } 3>&1) && [ "$fields" != unsupported ]; then return; fi
   [[ $fields != unsupported* ]] || is_unavailable=yes
   return 1
+}
+
+# Usage: require_finished SET SELECTOR. It mirrors check_finished in src/plan/teardown_checks.cc.
+require_finished() {
+  local cause is_unavailable=''
+  read_fields '{.items[*].metadata.name}' pod -l "$2"
+  [[ " $fields" == *" $1-"[0-9]* ]] || return 0
+  if ! ask get persistentvolumeclaim -l "$2" -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.annotations.pravegagen\.io/decommissioned}{"\n"}{end}'; then
+    [ -n "$is_unavailable" ] || abort "Cannot list the PVCs of statefulset/$1."
+    echo "You may not list PVCs, so this script does not check for an unfinished change of statefulset/$1." >&2
+    return
+  fi
+  cause=$(awk -v suffix="-$1-[0-9]+\$" '{ volume = $1 } sub(suffix, "", volume) { if ($2) retired = $1; if (volume ~ /^ledger/) count[volume]++ }
+    END { for (one in count) if (count[one] < count["ledger"]) print "Only some bookies have the new volume " one
+          if (retired) print "The bookie of " retired " is decommissioned" }' <<<"$fields") || exit
+  [ -z "$cause" ] || abort "${cause%%$'\n'*}, so the cluster could not start again (PVG1923). Finish the change with pravegagen apply first."
 }
 
 # Usage: ask_any CONTAINER QUERY PARSER. The answer of the server that sees the most other servers counts.

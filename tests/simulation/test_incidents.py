@@ -1,10 +1,12 @@
 """Runs directed scenarios on a broken cluster through every executor, with the invariants in force."""
 
 import unittest
+from unittest import mock
 
 import events
 import incidents
 import pytest
+from cluster import ApiError, kubectl
 from cluster.objects import PVC, at, is_ready, merged
 from cluster.resources import BK, PV, ZK
 from scenario_case import ScenarioCase
@@ -175,3 +177,14 @@ class ApplyTest(CommandIncidents, unittest.TestCase):
 
 class ScriptTest(CommandIncidents, unittest.TestCase):
     executor = "script"
+
+    def test_teardown_needs_no_permission_to_list_claims(self):
+        def forbid_list(request):
+            if "persistentvolumeclaim" in request.command.arguments and "selector" in request.command.flags:
+                raise ApiError(403, "persistentvolumeclaims is forbidden")
+            return run_get(request)
+
+        self.start(BOOKKEEPER, NO_CHANGE)
+        run_get = kubectl.Call.run_get
+        with mock.patch.object(kubectl.Call, "run_get", forbid_list):
+            self.assertEqual(self.driver.tear_down(self.world, False).state, "done")
