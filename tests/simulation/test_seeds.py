@@ -13,6 +13,7 @@ RECONCILE_INTERVAL = 8
 # The violation, the sentence of the manual that describes it, and the seeds of the library that must have it.
 KNOWN_LIMITS = [
     (r"invariant 4: the teardown is done, but Pod/\S+ remains", "Pods also keep running if a plan was just recreating their StatefulSet.", {2728, 2848}),
+    ("invariant 2: in the rolling update of", "Kubernetes then replaces the remaining pods without the checks of a plan.", {9294}),
 ]
 pytestmark = pytest.mark.sampled
 
@@ -37,7 +38,8 @@ def test_library(request, executors, seed):
     executor = executors["next" if seed % RECONCILE_INTERVAL else "reconcile"]
     for violation, sentence, seeds in KNOWN_LIMITS:
         if seed in seeds:
-            assert sentence in re.sub(r"\s+", " ", (pathlib.Path(__file__).parents[2] / "docs/operator.md").read_text())
+            pages = (pathlib.Path(__file__).parents[2] / "docs").glob("*.md")
+            assert any(sentence in re.sub(r"\s+", " ", page.read_text()) for page in pages)
             with pytest.raises(ViolationError, match=violation):
                 simulate(request, executor, seed)
             pytest.xfail(sentence)
