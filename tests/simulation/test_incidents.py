@@ -14,6 +14,7 @@ from scenarios import (
     BOOKKEEPER,
     CONFIGURE_ZOOKEEPER,
     HARDENED,
+    LARGE_ZOOKEEPER,
     NO_CHANGE,
     OPERATOR_MODE,
     UPSTREAM_BOOKKEEPER,
@@ -21,11 +22,13 @@ from scenarios import (
     Change,
     Deployment,
     Input,
+    replace,
     restart,
     scale,
     upgrade,
     volume,
 )
+from simulation import format_trace
 from world import Event, KilledError
 
 pytestmark = pytest.mark.usefixtures("driver")
@@ -54,6 +57,62 @@ class Incidents(ScenarioCase):
         incidents.break_pods(self.world, "bookie", cure, ["bk-bookie-2"])
         self.finish()
         self.assertEqual(self.writes("delete Pod/")[0], "delete Pod/bk-bookie-2")
+
+    def start_with_cure(self, deployment, server, fault, pods, change):
+        cure = incidents.cures_for(deployment, server)[fault]
+        self.start(deployment, Change(f"cure {fault}", {incidents.RESOURCES[server]: cure.patch}) + change)
+        incidents.break_pods(self.world, server, cure, pods)
+
+    def assert_done(self):
+        self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+        incidents.check_reached(self.world, set())
+
+    def test_replaced_bookie_gets_the_cure(self):
+        for deployment, fault in ((HARDENED, "scheduling"), (HARDENED, "pull Secret"), (OPERATOR_MODE, "image")):
+            self.start_with_cure(deployment, "bookie", fault, ["bk-bookie-1"], replace("bk-bookie-1"))
+            self.assert_done()
+            self.assertEqual(len(self.writes(f"delete {PVC}/journal-bk-bookie-1")), 1)
+
+    def test_replaced_member_gets_the_cure(self):
+        self.start_with_cure(ZOOKEEPER, "zookeeper", "scheduling", ["zk-1"], replace("zk-1"))
+        self.assert_done()
+        self.assertEqual(len(self.writes(f"delete {PVC}/data-zk-1")), 1)
+
+    def test_job_before_a_rollout_gets_the_cure(self):
+        self.start_with_cure(HARDENED, "bookie", "scheduling", [], Change("wait longer", {BK: {"options": {"lostBookieRecoveryDelay": "900"}}}))
+        self.assert_done()
+
+    def test_pending_job_is_recreated_with_the_cure(self):
+        self.start_with_cure(HARDENED, "bookie", "scheduling", [], scale(BK, 4))
+        cured, self.world.change = self.world.change, scale(BK, 4)
+        self.accept()
+        self.assert_blocked("no running pod")
+        self.world.change, self.world.memory = cured, {}
+        self.accept()
+        self.assert_done()
+
+    def test_member_gets_the_cure_before_a_scale_down(self):
+        self.start_with_cure(LARGE_ZOOKEEPER, "zookeeper", "scheduling", ["zk-1"], scale(ZK, 3))
+        self.assert_done()
+
+    def test_cure_passes_a_rollout_of_zookeeper_that_cannot_finish(self):
+        stores = [f"{STORES}-{i}" for i in range(3)]
+        self.start_with_cure(HARDENED, incidents.STORE, "memory", stores, CONFIGURE_ZOOKEEPER)
+        incidents.lose_server(self.world, "zk-0", "NodeLost")
+        self.assert_blocked("missing-pods|MISSING_PODS")
+        self.world.memory = {}
+        self.accept("missing-pods")
+        self.assert_blocked("would not recreate")
+        self.assertTrue(all(is_ready(self.cluster.get("Pod", name)) for name in stores))
+
+    def test_scale_down_keeps_the_last_user_of_a_deleted_claim(self):
+        self.start(HARDENED, Change("keep one segment store", {PV: {"pravega": {"segmentStoreReplicas": 1}}}))
+        incidents.lose_server(self.world, f"{STORES}-0", "Unschedulable")
+        self.cluster.delete(PVC, "pravega-tier2")
+        self.accept("missing-pods")
+        self.assertIn("PVG1921", self.driver.run(self.world).details)
+        self.cluster.settle()
+        self.assertIn("pravega-tier2", self.cluster.uids(PVC))
 
     def test_failed_queries_stop_no_pod(self):
         self.start(HARDENED, CONFIGURE_ZOOKEEPER)
@@ -148,6 +207,11 @@ class ReconcileTest(Incidents, unittest.TestCase):
 
 class ApplyTest(CommandIncidents, unittest.TestCase):
     executor = "apply"
+
+    def test_timeout_names_a_lost_node(self):
+        self.start(LARGE_ZOOKEEPER, scale(ZK, 3))
+        incidents.lose_server(self.world, "zk-4", "NodeLost")
+        self.assert_blocked(f"kubectl delete node {self.cluster.get('Pod', 'zk-4')['spec']['nodeName']}`")
 
     def test_unfinished_rollout_needs_confirmation(self):
         self.start(OPERATOR_MODE, upgrade(BK, "0.13.0"))

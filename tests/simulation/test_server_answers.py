@@ -70,6 +70,7 @@ TABLE = {
     "bookies time out": ("bookie", TIMEOUT, WAIT),
     "only the first bookie times out": ("bookie", only_first_pod(TIMEOUT, bookies()), "bk-bookie-4"),
     "exec in bookies is forbidden": ("bookie", FORBIDDEN, "bk-bookie-4"),
+    "the kubelet forbids exec": ("bookie", error(500, "unable to upgrade connection: Forbidden (user=kubernetes, verb=create)"), "bk-bookie-4"),
     "members serve": ("zookeeper", text(MEMBERS), "zk-2"),
     "a member is down": ("zookeeper", text(MEMBERS.replace("0=serving", "0=down")), "zk-0"),
     "the first member is cut off": ("zookeeper", only_first_pod(text("zk-0=down\nzk-1=down\nzk-2=down\n"), text(MEMBERS.replace("0=serving", "0=down"))), "zk-0"),

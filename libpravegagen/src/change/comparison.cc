@@ -47,7 +47,7 @@ std::string_view verdict_text(Verdict verdict) {
   return kTexts.at(static_cast<std::size_t>(verdict));
 }
 
-std::string Finding::key() const { return code_text(code) + "=" + object; }
+std::string Finding::key() const { return accept_key(code, object); }
 
 bool Finding::is_same(const Finding& other) const {
   return code == other.code && verdict == other.verdict && object == other.object && subject == other.subject && cluster == other.cluster;
@@ -170,7 +170,7 @@ void Comparison::report_cluster(const ComparedObject& object, Finding finding) {
   // Released versions named the first workload that has the setting, which is not always the one that reads it.
   if (const auto found = clusters.find(cluster); found != clusters.end() && !found->second.after.empty()) {
     finding.workload = title(*found->second.after.front());
-    for (const ComparedObject* workload : found->second.after) finding.aliases.push_back(code_text(finding.code) + "=" + title(*workload));
+    for (const ComparedObject* workload : found->second.after) finding.aliases.push_back(accept_key(finding.code, title(*workload)));
   }
   report_object(object, std::move(finding));
 }

@@ -65,7 +65,7 @@ void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& re
                              {},
                              {},
                              {},
-                             {code_text(Code::fewer_bookies) + "=" + title(leaving)}});
+                             {accept_key(Code::fewer_bookies, title(leaving))}});
 }
 
 void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison& comparison) {

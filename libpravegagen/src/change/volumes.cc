@@ -222,6 +222,11 @@ bool is_blank_claim(const ComparedObject& claim) {
                               [](const Member& one) { return one.key.starts_with(kOwnRecord); });
 }
 
+bool delays_deletion(const ComparedObject& pod, const ComparedObject& claim) {
+  const bool keeps_running = metadata_text(pod.tree, "deletionTimestamp").empty() && !at(pod.tree, {"spec", "nodeName"}).is_null();
+  return keeps_running && !metadata_text(claim.tree, "deletionTimestamp").empty() && !is_blank_claim(claim);
+}
+
 ObjectList workload_pods(const ComparedObject& workload, const ObjectIndex& live) {
   ObjectList out;
   for (const ComparedObject* pod : live.named_after(workload)) {

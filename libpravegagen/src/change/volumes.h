@@ -60,6 +60,8 @@ class Volumes {
 [[nodiscard]] bool has_selector_labels(const ComparedObject& object, const ComparedObject& workload);
 // Whether a PVC has never had a volume, and does not request an existing one or a copy of one.
 [[nodiscard]] bool is_blank_claim(const ComparedObject& claim);
+// Whether a PVC with data is being deleted, and still exists because this pod mounts it. Only a scheduled pod has that effect.
+[[nodiscard]] bool delays_deletion(const ComparedObject& pod, const ComparedObject& claim);
 [[nodiscard]] ObjectList workload_pods(const ComparedObject& workload, const ObjectIndex& live);
 // Whether no pod has started the image of this live workload, because the image cannot be pulled or a PVC is not bound.
 [[nodiscard]] bool has_never_started(const ComparedObject& workload, const ObjectIndex& live);

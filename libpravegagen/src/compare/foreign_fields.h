@@ -6,7 +6,7 @@
 namespace pvg {
 
 // Returns whether an entry of managedFields is from a program that applies our manifests or changes their replica count. read_managers in
-// shell/plan-functions.sh mirrors this function.
+// shell/plan-updates.sh mirrors this function.
 [[nodiscard]] bool is_installer(const Value& entry);
 
 // Moves the fields that the manifest lacks and that no installer has set from the live object to the manifest.

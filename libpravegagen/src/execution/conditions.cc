@@ -37,6 +37,11 @@ Outcome unexpected_count(const Value& workload) {
                                      " after the plan was created"})};
 }
 
+Outcome check_replicas(const Action& action, const Value& workload) {
+  const std::vector<std::int64_t>& counts = action.preconditions.replicas;
+  return counts.empty() || std::ranges::count(counts, desired_replicas(workload)) > 0 ? Outcome() : unexpected_count(workload);
+}
+
 Outcome check_observed(const Value& workload) {
   if (integer_at(workload, {"status", "observedGeneration"}) >= generation_of(workload)) return {};
   return {Verdict::wait, "Kubernetes has not started to roll out the change"};
@@ -156,7 +161,7 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
                                          ", so the old one was not deleted: ", *problem})};
     }
   }
-  if (!required.replicas.empty() && std::ranges::count(required.replicas, desired_replicas(object)) == 0) return unexpected_count(object);
+  if (Outcome out = check_replicas(action, object); !is_met(out)) return out;
   if (required.is_held && !updates_on_delete(object))
     return {Verdict::outdated, "Another program has changed the update strategy of " + action.object.title()};
   if (!required.absent_claim.empty() && !cluster.find({"v1", "PersistentVolumeClaim", namespace_, required.absent_claim}).is_null()) {

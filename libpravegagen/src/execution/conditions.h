@@ -15,6 +15,8 @@ namespace pvg::execution {
 [[nodiscard]] Outcome missing_object(const ObjectRef& object);
 [[nodiscard]] Outcome unexpected_count(const Value& workload);
 
+// The workload has one of the replica counts that the action expects.
+[[nodiscard]] Outcome check_replicas(const Action& action, const Value& workload);
 // The workload's controller has seen its latest spec.
 [[nodiscard]] Outcome check_observed(const Value& workload);
 [[nodiscard]] Outcome check_rollout(const Value& workload);

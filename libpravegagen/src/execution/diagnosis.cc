@@ -8,6 +8,7 @@
 #include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
+#include "status/observed_object.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -15,6 +16,7 @@ namespace pvg::execution {
 namespace {
 
 std::string pod_problem(const Value& pod) {
+  if (is_on_lost_node(pod)) return "NodeLost: " + lost_node_advice(pod);
   const Value& scheduled = condition_of(pod, "PodScheduled");
   if (scheduled.text_at("status") == "False") return concat({scheduled.text_at("reason"), ": ", scheduled.text_at("message")});
   for (const std::string_view list : {"initContainerStatuses", "containerStatuses"}) {

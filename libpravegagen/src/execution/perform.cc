@@ -257,8 +257,7 @@ class ActionRun {
 
   Outcome replace_pods(Replacement kind) {
     if (Outcome out = read_pods(); !is_met(out)) return out;
-    const std::vector<std::int64_t>& counts = action_.preconditions.replicas;
-    if (!counts.empty() && std::ranges::count(counts, desired_replicas(object_)) == 0) return unexpected_count(object_);
+    if (Outcome out = check_replicas(action_, object_); !is_met(out)) return out;
     if (Outcome out = kind == Replacement::restart ? record_restart() : Outcome(); !is_met(out)) return out;
     return is_foreign(object_) ? foreign_object(target_) : replace_next_pod(action_, kind, object_, pods_, cursor_, cluster_, policy_);
   }

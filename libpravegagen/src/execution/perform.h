@@ -1,4 +1,4 @@
-// Decides the next writes of one action. shell/plan-functions.sh is the same logic for scripts.
+// Decides the next writes of one action. The files shell/plan-*.sh have the same logic for scripts.
 #pragma once
 
 #include <cstdint>

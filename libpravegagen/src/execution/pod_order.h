@@ -1,4 +1,4 @@
-// Selects the next pod of a rollout or a restart. replace_pods in shell/plan-functions.sh is the same logic for scripts.
+// Selects the next pod of a rollout or a restart. replace_pods in shell/plan-pod-stop.sh is the same logic for scripts.
 #pragma once
 
 #include <cstdint>

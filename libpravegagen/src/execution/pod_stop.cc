@@ -65,7 +65,7 @@ Outcome check_copies(const Action& action, const Value& pod, const std::vector<V
   if (others >= needed || at(pod, "status").text_at("phase") == "Pending") return {};
   return {Verdict::wait,
           concat({"The data of ", pod_name(pod), " is deleted with its pod, and too few other members are ready to keep it. ",
-                  "If you accept losing it, accept ", code_text(Code::last_replica), "=", action.object.title()})};
+                  "If you accept losing it, accept ", accept_key(Code::last_replica, action.object.title())})};
 }
 
 Outcome check_needed_servers(const Action& action, Cluster& cluster, const Policy& policy) {

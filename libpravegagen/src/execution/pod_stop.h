@@ -1,5 +1,5 @@
 // Every action that stops a pod asks two questions here: does that destroy the last copy of any data, and can the cluster spare the
-// server? Only the second one obeys missing-pods. plan/pod_checks.h sets the preconditions, and shell/plan-functions.sh has the same logic.
+// server? Only the second one obeys missing-pods. plan/pod_checks.h sets the preconditions, and shell/plan-pod-stop.sh has the same logic.
 #pragma once
 
 #include <string>

@@ -1,10 +1,12 @@
 #include "health/live_state.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 #include "change/volumes.h"
 #include "compare/object_shapes.h"
+#include "compare/server_defaults.h"
 #include "compare/workload_change.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
@@ -43,6 +45,20 @@ bool runs_the_same(const Value& one, const Value& other) {
   const Value* command = a->find("command");
   const Value* other_command = b->find("command");
   return command != nullptr && other_command != nullptr && *command == *other_command;
+}
+
+// A Job without a running pod might never get one with its previous node or pull Secrets.
+bool needs_new_pod(const Value& live, const Value& planned) {
+  if (is_condition_true(live, "Complete") || integer_at(live, {"status", "ready"}) > 0) return false;
+  constexpr auto kFields = std::to_array<std::string_view>({"nodeSelector", "affinity", "tolerations", "imagePullSecrets"});
+  const auto start_settings = [&](const Value& job) {
+    ComparedObject out = named_object(reference_of(planned));
+    out.tree = planned;
+    for (const std::string_view field : kFields)
+      member_at(out.tree, "spec.template.spec")->set(field, at(job, {"spec", "template", "spec", field}));
+    return out;
+  };
+  return !filled_differences({start_settings(live)}, {start_settings(planned)}).empty();
 }
 
 // Whether the last pods of an upgrade can still be starting.
@@ -171,6 +187,7 @@ bool LiveState::is_under_way(const ComparedObject& job) const {
       !runs_the_same(live->tree, job.tree)) {
     return false;
   }
+  if (needs_new_pod(live->tree, job.tree)) return false;
   const Value* volumes = member_at(job.tree, "spec.template.spec.volumes");
   if (volumes == nullptr || !volumes->is_list()) return true;
   return std::all_of(volumes->items().begin(), volumes->items().end(), [&](const Value& volume) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "health/segment_store_log.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
 #include "value/reader.h"
@@ -13,7 +14,6 @@ namespace pvg::health {
 namespace {
 
 constexpr std::string_view kQueries =
-#include "health/segment_store_log.h"
 #include "shell/server-queries.sh.inc"
     ;
 
@@ -150,7 +150,7 @@ std::string_view state_text(State state) {
 }
 
 bool is_denial(std::string_view error) {
-  constexpr auto kMarks = std::to_array<std::string_view>({"(Forbidden)", " is forbidden", " denied the request"});
+  constexpr auto kMarks = std::to_array<std::string_view>({"(Forbidden)", "Forbidden (user=", " is forbidden", " denied the request"});
   return std::ranges::any_of(kMarks, [&](std::string_view mark) { return error.find(mark) != std::string_view::npos; });
 }
 

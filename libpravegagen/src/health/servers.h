@@ -1,5 +1,5 @@
 // The state of the servers according to their own answers. A pod is ready long before and after its server serves. The functions ask_* and
-// parse_* in shell/plan-functions.sh are the same logic for scripts.
+// parse_* in shell/plan-pod-stop.sh are the same logic for scripts.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +37,7 @@ struct Reply {
 };
 
 // Whether an error of the API server says that the user may not send the request. kubectl reports no status code, and an admission
-// policy can choose any.
+// policy can choose any. A kubelet can also forbid the API server's request.
 [[nodiscard]] bool is_denial(std::string_view error);
 
 using Ask = std::function<Reply(const Query&)>;

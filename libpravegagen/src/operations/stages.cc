@@ -4,7 +4,7 @@
 
 namespace pvg {
 
-std::string Blocker::name() const { return code_text(code) + "=" + object; }
+std::string Blocker::name() const { return accept_key(code, object); }
 
 std::string accepted_note(const std::string& object, const std::string& message) {
   return "You acknowledged this data loss with --accept: " + object + ": " + message + ".";

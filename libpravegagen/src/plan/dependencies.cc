@@ -61,7 +61,9 @@ ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_
   const std::optional<effective::ServerConfig> was = configuration_of(before, old_objects, live);
   const std::optional<effective::ServerConfig> is = configuration_of(after, new_objects, live);
   if (!was || !is) return {};
-  return is->product == Product::pravega ? pravega_effect(*was, *is) : storage_effect(*was, *is);
+  ClientEffect out = is->product == Product::pravega ? pravega_effect(*was, *is) : storage_effect(*was, *is);
+  out.needs_new_zookeeper = was->zookeeper_tls != is->zookeeper_tls || was->ensemble.written.value != is->ensemble.written.value;
+  return out;
 }
 
 }  // namespace pvg

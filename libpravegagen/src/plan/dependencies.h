@@ -14,6 +14,7 @@ struct ClientEffect {
   Risk risk = Risk::none;
   // The server stops offering something that its clients use, or starts to require something from them, so they must change first.
   bool follows_clients = false;
+  bool needs_new_zookeeper = false;  // The server connects to ZooKeeper in a new way, which only the changed members might accept.
 };
 
 // Compares two versions of a workload. Each index contains the ConfigMaps and Secrets of its version.

@@ -106,6 +106,16 @@ bool delays_others(const ComparedObject& workload, const RolloutState& state) {
   return state.is_installing && integer_at(live->tree, {"status", "readyReplicas"}) * 2 <= desired_replicas(live->tree);
 }
 
+bool would_hold_up_clients(const ComparedObject& workload, const RolloutState& state) {
+  const bool is_ensemble = workload.node->component == Component::zookeeper;
+  if (!is_ensemble || !state.out.accepts_missing_pods || state.is_installing || !state.live.has_down_pod(workload)) return false;
+  const Value& live = state.live.find(workload)->tree;
+  const bool has_quorum = integer_at(live, {"status", "readyReplicas"}) * 2 > desired_replicas(live);
+  return has_quorum && std::ranges::none_of(state.changes, [](const auto& entry) {
+           return entry.second.clients.needs_new_zookeeper || entry.first->kind == "Certificate";
+         });
+}
+
 std::vector<ReadyPods> remaining_peers(const ComparedObject& set, const RolloutState& state) {
   std::vector<ReadyPods> out;
   for (auto [entry, end] = state.peers.equal_range(peer_key(set)); entry != end; ++entry) {

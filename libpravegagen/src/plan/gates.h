@@ -43,4 +43,8 @@ void release_hold(const ComparedObject& set, std::optional<std::int64_t> from, c
 // Returns the bookies of the other zones that remain after the plan.
 [[nodiscard]] std::vector<ReadyPods> remaining_peers(const ComparedObject& set, const RolloutState& state);
 
+// Even with missing-pods, the rollout of ZooKeeper ends at a member that stays down. Returns whether such an ensemble still serves, and
+// its clients can change first.
+[[nodiscard]] bool would_hold_up_clients(const ComparedObject& workload, const RolloutState& state);
+
 }  // namespace pvg

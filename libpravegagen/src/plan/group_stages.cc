@@ -14,6 +14,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/creation.h"
+#include "plan/early_repair.h"
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
@@ -22,7 +23,6 @@
 #include "plan/placement_order.h"
 #include "plan/restart.h"
 #include "plan/workload_steps.h"
-#include "plan/zone_repair.h"
 #include "program/metadata.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
@@ -99,7 +99,7 @@ class GroupPlanner {
     if (expands) allow_expansion(group, state_, first);
     Stage empty;
     empty.component = first.component;
-    has_repair_ = add_zone_repair(group, state_, first);
+    has_repair_ = add_early_repair(group, state_, first);
     if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
     for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
     if (resized_) {

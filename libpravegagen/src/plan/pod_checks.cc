@@ -27,6 +27,7 @@ enum class Stops : std::uint8_t {
   broken_pods,  // Only pods that are not ready.
   each_pod,     // The executor replaces one pod at a time.
   by_rollout,   // The workload's controller replaces the pods.
+  last_pods,    // A scale-down removes them.
   all_pods,     // No pod is recreated.
 };
 
@@ -50,6 +51,7 @@ class PodChecks {
     const Stops stops = pods_stopped_by(action, *workload, is_rollback);
     if (stops == Stops::nothing) return;
     protect_deleted_claims(*workload, action, is_rollback);
+    if (stops == Stops::last_pods) return;  // They can be the last users of a shared PVC, but they have no data of their own.
     protect_ephemeral_data(*workload, stops, action, is_rollback);
     if (stops == Stops::each_pod && server_container(*workload) != nullptr) require_spare_server(*workload, action);
     if (!is_rollback && stops != Stops::broken_pods) add_impact(*workload, stops, action, stage);
@@ -78,13 +80,18 @@ class PodChecks {
       return workload.kind == "StatefulSet" ? Stops::each_pod : Stops::by_rollout;
     // The bookies of a StatefulSet without replicas have been decommissioned.
     if (action.is<op::Delete>()) return action.preconditions.replicas == std::vector<std::int64_t>{0} ? Stops::nothing : Stops::all_pods;
-    if (const auto* scale = std::get_if<op::Scale>(&action.operation)) return scale->replicas == 0 ? Stops::all_pods : Stops::nothing;
+    if (const auto* scale = std::get_if<op::Scale>(&action.operation)) {
+      if (scale->replicas == 0) return Stops::all_pods;
+      const ComparedObject* current = live_.find(workload) != nullptr ? live_.find(workload) : before_.find(workload);
+      const bool grows = current != nullptr && replicas_of(*current) && *replicas_of(*current) <= scale->replicas;
+      return grows ? Stops::nothing : Stops::last_pods;
+    }
     if (!action.is<op::Change>() || is_rollback || unwritten_templates_.erase(object_key(workload)) == 0) return Stops::nothing;
     return updates_on_delete(action.manifests()->objects.front()) ? Stops::nothing : Stops::by_rollout;
   }
 
   [[nodiscard]] bool is_accepted(Code code, const ComparedObject& workload) const {
-    return std::ranges::count(input_.accepted, code_text(code) + "=" + title_of(workload)) > 0;
+    return std::ranges::count(input_.accepted, accept_key(code, title_of(workload))) > 0;
   }
 
   void block(Code code, const ComparedObject& workload, std::string message, std::string hint) {
@@ -93,7 +100,7 @@ class PodChecks {
       blockers_.push_back({Risk::data_loss, code, title_of(workload), {}, std::move(message), std::move(hint)});
   }
 
-  // Only a scheduled pod keeps Kubernetes from deleting a PVC. --replace handles the PVCs of its own pod.
+  // --replace handles the PVCs of its own pod.
   void protect_deleted_claims(const ComparedObject& workload, Action& action, bool is_rollback) {
     const ComparedObject* live = live_.find(workload);
     const Value& volumes = at((live == nullptr ? workload : *live).tree, {"spec", "template", "spec", "volumes"});
@@ -106,11 +113,11 @@ class PodChecks {
     std::set<std::string> deleted;
     for (const ComparedObject* pod : change::workload_pods(workload, live_.index())) {
       const ServerPod server{workload, ordinal_of(pod->name)};
-      if (is_replaced(server, input_) || is_being_deleted(pod->tree) || at(pod->tree, {"spec", "nodeName"}).is_null()) continue;
+      if (is_replaced(server, input_)) continue;
       for (const std::vector<std::string>& names : {server.claims(), shared}) {
         for (const std::string& name : names) {
           const ComparedObject* claim = server.live_claim(live_, name);
-          if (claim != nullptr && is_being_deleted(claim->tree) && !change::is_blank_claim(*claim)) deleted.insert(name);
+          if (claim != nullptr && change::delays_deletion(*pod, *claim)) deleted.insert(name);
         }
       }
     }

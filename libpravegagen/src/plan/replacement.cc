@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "compare/object_shapes.h"
+#include "compare/server_defaults.h"
 #include "compare/workload_change.h"
 #include "health/server_settings.h"
 #include "model/scripts.h"
@@ -13,6 +15,8 @@
 #include "plan/bookie_removal.h"
 #include "plan/gates.h"
 #include "plan/server_jobs.h"
+#include "plan/start_settings.h"
+#include "plan/workload_steps.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "status/server_report.h"
@@ -70,7 +74,7 @@ class Replacement {
     // Only the Job can find a loss. This blocker exists so that the plan records the acknowledgment.
     if (accepts_loss_) stages.blockers.push_back(loss_);
     const bool is_ready = pod_.is_ready(live_);
-    if (is_ready && !has_lost_claim()) {
+    if (!gets_new_pod()) {
       stages.notes.push_back("Pod/" + name_ + " is ready, so --replace keeps its PVCs.");
       return;
     }
@@ -112,6 +116,8 @@ class Replacement {
     stages.stages.push_back(std::move(stage));
   }
 
+  [[nodiscard]] bool gets_new_pod() const { return !pod_.is_ready(live_) || has_lost_claim(); }
+
   void add_recovery(Stages& stages) const {
     if (!is_bookie_) return;
     Stage stage;
@@ -120,7 +126,7 @@ class Replacement {
     stage.risk = Risk::disruptive;
     stage.is_replacement = true;
     stage.notes.emplace_back(kClosesLedgersNote);
-    if (pod_.is_ready(live_) && !has_lost_claim()) admit_jobs(stage);
+    if (!gets_new_pod()) admit_jobs(stage);
     const ComparedObject job = recover_job(pod_, accepts_loss_);
     steps::run_job(job, "re-replicates the ledgers and deletes the old cookies", kLedgerCopyTime, stage.actions);
     // The log lists the lost ledgers, so that Job is left to expire.
@@ -267,6 +273,26 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
 
 bool is_replaced(const ServerPod& pod, const RolloutInput& input) {
   return std::ranges::any_of(input.replace, [&](const std::string& value) { return names_pod(value, pod); });
+}
+
+void prepare_replacements(const RolloutInput& input, const std::vector<ComparedObject>& rendered, const LiveState& live, Stages& stages) {
+  const ComparedObject* prepared = nullptr;
+  for (const ServerPod& pod : replaceable_pods(input)) {
+    if (&pod.set == prepared || !is_replaced(pod, input) || !Replacement(pod, input, live).gets_new_pod()) continue;
+    prepared = &pod.set;
+    const ComparedObject& wanted = *ObjectIndex(rendered).find(pod.set);
+    ComparedObject next = pod.set;
+    adopt_start_settings(at(wanted.tree, {"spec", "template", "spec"}), *member_at(next.tree, "spec.template.spec"));
+    if (filled_differences({pod.set}, {next}).empty()) continue;
+    next = held_copy(std::move(next));
+    if (!updates_on_delete(next.tree)) continue;  // With a partition, Kubernetes would restart the ready pods.
+    Stage stage;
+    stage.title = "Update the scheduling and image settings of " + title_of(next) + " for its new pods";
+    stage.component = component_text(wanted.node->component);
+    stage.is_replacement = true;
+    stage.actions.push_back(change_from(next, replicas_of(next)));
+    stages.stages.insert(stages.stages.begin(), std::move(stage));
+  }
 }
 
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {

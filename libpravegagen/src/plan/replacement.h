@@ -15,6 +15,10 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics);
 // Whether --replace names the pod.
 [[nodiscard]] bool is_replaced(const ServerPod& pod, const RolloutInput& input);
 
+// A replaced pod can need the new start settings (start_settings.h). This function inserts a first stage that writes only those, without
+// stopping a pod. `rendered` has the StatefulSets that the next rollout writes.
+void prepare_replacements(const RolloutInput& input, const std::vector<ComparedObject>& rendered, const LiveState& live, Stages& stages);
+
 // These stages must come first, because all other stages wait for ready pods.
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages);
 

@@ -33,6 +33,7 @@
 #include "plan/references.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
+#include "plan/start_settings.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
 
@@ -259,9 +260,13 @@ class RolloutPlanner {
   // Moves the workloads that must follow their clients into a later group, together with the configuration that only they read. The
   // other objects keep their place, because the clients can need them.
   void delay_servers() {
+    for (const ComparedObject* workload : workloads_) {
+      if (would_hold_up_clients(*workload, state_)) delayed_.insert(workload);
+    }
+    const auto is_late = [&](const Change& change) { return change.clients.follows_clients || delayed_.contains(change.after); };
     std::vector<Group> late;
     for (Group& group : groups_) {
-      if (std::ranges::none_of(group.workloads, [](const Change& change) { return change.clients.follows_clients; })) continue;
+      if (std::ranges::none_of(group.workloads, is_late)) continue;
       for (const Change& change : group.workloads) delayed_.insert(change.after);
       const auto own = std::stable_partition(group.supports.begin(), group.supports.end(), [&](const Change& change) {
         const Node& node = *change.after->node;
@@ -416,6 +421,7 @@ Stages rollout(const RolloutInput& input) {
   add_replacements(rest, live, out);
   const std::vector<Stage> after_bookies = abandon_changes(rest, live, out);
   const RolloutInput placement = postpone_bookie_placement(rest, live);
+  prepare_replacements(input, rest.after, live, out);
   out = RolloutPlanner(rest).plan(std::move(out), after_bookies);
   if (!placement.differences.empty()) out = RolloutPlanner(placement).plan(std::move(out), {});
   stop_moved_stores(stopped, out);
@@ -423,6 +429,7 @@ Stages rollout(const RolloutInput& input) {
   std::set<std::string> expected;
   std::erase_if(out.expected, [&](const Expected& one) { return !expected.insert(object_key(named_object(one.object))).second; });
   stop_unused_jobs(input, live, out);
+  update_job_start_settings(input, out);
   adapt_to_live_claims(input, live, out);
   add_pod_checks(input, live, out);
   continue_from(live, out);

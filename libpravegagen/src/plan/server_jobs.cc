@@ -205,26 +205,32 @@ ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool ac
                   {"__REPLICAS__", std::to_string(replicas_of(pod.set).value_or(1))}});
 }
 
-void adapt_jobs(const Platform& platform, Stages& stages) {
-  constexpr int kFirstWithFailurePolicy = 26;
-  // An eviction must not use up one of the few attempts of a Job that copies ledgers for hours.
-  const Value ignores_evictions = Value::map(
-      {{"action", "Ignore"}, {"onPodConditions", Value::list({Value::map({{"status", "True"}, {"type", "DisruptionTarget"}})})}});
+std::vector<Value*> planned_jobs(Stages& stages) {
+  std::vector<Value*> out;
   for (Stage& stage : stages.stages) {
     for (std::vector<Action>* actions : {&stage.actions, &stage.gates, &stage.rollback}) {
       for (Action& action : *actions) {
         if (action.manifests() == nullptr) continue;
         for (Value& manifest : action.manifests()->objects) {
-          // The size Job is a rendered object, so it has the metadata already, and an overlay may have changed it since.
+          const bool is_job = manifest.text_at("kind") == "Job" && at(manifest, {"spec", "template", "spec"}).is_map();
           const bool is_rendered = at(manifest, {"metadata", "labels"}).find("app.kubernetes.io/name") != nullptr;
-          Value* pod = manifest.text_at("kind") == "Job" && !is_rendered ? member_at(manifest, "spec.template") : nullptr;
-          if (pod == nullptr) continue;
-          if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, JobRole::server_copy, *pod);
-          if (platform.kubernetes.minor >= kFirstWithFailurePolicy)
-            manifest.find("spec")->set("podFailurePolicy", Value::map({{"rules", Value::list({ignores_evictions})}}));
+          if (is_job && !is_rendered) out.push_back(&manifest);
         }
       }
     }
+  }
+  return out;
+}
+
+void adapt_jobs(const Platform& platform, Stages& stages) {
+  constexpr int kFirstWithFailurePolicy = 26;
+  // An eviction must not use up one of the few attempts of a Job that copies ledgers for hours.
+  const Value ignores_evictions = Value::map(
+      {{"action", "Ignore"}, {"onPodConditions", Value::list({Value::map({{"status", "True"}, {"type", "DisruptionTarget"}})})}});
+  for (Value* job : planned_jobs(stages)) {
+    if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, JobRole::server_copy, *member_at(*job, "spec.template"));
+    if (platform.kubernetes.minor >= kFirstWithFailurePolicy)
+      job->find("spec")->set("podFailurePolicy", Value::map({{"rules", Value::list({ignores_evictions})}}));
   }
 }
 

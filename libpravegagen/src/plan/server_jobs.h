@@ -59,6 +59,9 @@ struct ServerPod {
 // Fails unless the other bookies or members have all data of this pod. It also fails if the server is running, unless may_run is set.
 [[nodiscard]] ComparedObject replacement_check_job(const ServerPod& pod, bool may_run, bool accepts_loss);
 
+// Returns the manifests of the Jobs that the stages run. It omits the size Job, which is rendered and can have been changed by an overlay.
+[[nodiscard]] std::vector<Value*> planned_jobs(Stages& stages);
+
 // Adds the settings that depend on the platform to all Jobs that the stages run.
 void adapt_jobs(const Platform& platform, Stages& stages);
 

@@ -295,7 +295,7 @@ void protect_kept_data(const TeardownInput& input, const std::vector<ComparedObj
   add_pod_checks(stop, state, out);
   for (const ComparedObject& set : input.objects) {
     check_finished(set, state, out);
-    const bool is_accepted = std::ranges::count(input.accepted, code_text(Code::unfinished_change) + "=" + title_of(set)) > 0;
+    const bool is_accepted = std::ranges::count(input.accepted, accept_key(Code::unfinished_change, title_of(set))) > 0;
     if (is_bookies(set) && !is_accepted)
       out.expected.push_back(
           {.object = reference_of(set), .states = {}, .claim_labels = at(set.tree, {"spec", "selector", "matchLabels"})});

@@ -148,7 +148,7 @@ void keep_shared_objects(TeardownInput& input, Stages& out) {
 
 }  // namespace
 
-std::string still_used_key(const ComparedObject& servers) { return code_text(Code::still_used) + "=" + cluster_title(servers); }
+std::string still_used_key(const ComparedObject& servers) { return accept_key(Code::still_used, cluster_title(servers)); }
 
 std::string unproven_note(const ComparedObject& object) {
   return title_of(object) + " is kept, because it lacks the labels of this cluster.";

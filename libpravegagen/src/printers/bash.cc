@@ -19,6 +19,8 @@ constexpr std::string_view kFunctions =
 #include "shell/server-queries.sh.inc"
     "\n"
 #include "shell/plan-functions.sh.inc"
+#include "shell/plan-pod-stop.sh.inc"
+#include "shell/plan-updates.sh.inc"
     ;
 
 using Words = std::initializer_list<std::string_view>;

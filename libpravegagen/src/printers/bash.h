@@ -1,4 +1,4 @@
-// Prints actions as bash commands that need only kubectl. Most of them call functions of shell/plan-functions.sh.
+// Prints actions as bash commands that need only kubectl. Most of them call functions of shell/plan-*.sh.
 #pragma once
 
 #include <initializer_list>

@@ -94,7 +94,7 @@ std::string threat_to_kept_data(const GroupPass& pass, const Value& resource) {
   if (set == nullptr) return {};
   std::vector<std::string> accepted;
   acknowledgments_of(pass, accepted);
-  const std::string key = code_text(Code::terminating_claims) + "=" + title_of(*set);
+  const std::string key = accept_key(Code::terminating_claims, title_of(*set));
   if (std::ranges::count(accepted, key) > 0) return {};
   return concat({title_of(*set),
                  " has PVCs that are being deleted, and stopping its pods would destroy their data. To continue, set "

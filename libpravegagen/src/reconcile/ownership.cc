@@ -1,6 +1,7 @@
 #include "reconcile/ownership.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "change/volumes.h"
@@ -104,12 +105,13 @@ bool expects_owned_claims(const Value& resource, const std::vector<ComparedObjec
     return one.kind == "PersistentVolumeClaim" && std::ranges::any_of(items(at(one.tree, {"metadata", "ownerReferences"})), is_owner);
   };
   if (std::ranges::any_of(objects, is_owned_claim)) return true;
+  std::optional<LiveState> live;
   for (const ComparedObject& set : objects) {
     for (const Value& claim : items(at(set.tree, {"spec", "volumeClaimTemplates"}))) {
       if (std::ranges::none_of(items(at(claim, {"metadata", "ownerReferences"})), is_owner)) continue;
-      const LiveState live(objects);
+      if (!live) live.emplace(objects);
       for (std::int64_t i = 0; i < std::max(desired_replicas(resource), desired_replicas(set.tree)); ++i) {
-        if (!live.has_claim(set, metadata_text(claim, "name"), i)) return true;
+        if (!live->has_claim(set, metadata_text(claim, "name"), i)) return true;
       }
     }
   }
@@ -293,19 +295,16 @@ std::string deletion_obstacle(const ResourceGroup& group) {
 }
 
 const ComparedObject* holder_of_deleted_claims(const Value& resource, const std::vector<ComparedObject>& objects) {
-  const auto is_deleted_claim = [](const ComparedObject& one) {
-    return one.kind == "PersistentVolumeClaim" && is_being_deleted(one.tree) && !change::is_blank_claim(one);
-  };
+  const auto is_deleted_claim = [](const ComparedObject& one) { return one.kind == "PersistentVolumeClaim" && is_being_deleted(one.tree); };
   if (std::ranges::none_of(objects, is_deleted_claim)) return nullptr;
   const ObjectIndex index(objects);
   for (const ComparedObject& set : objects) {
     if (set.kind != "StatefulSet" || controller_reference(set.tree).text_at("uid") != metadata_text(resource, "uid")) continue;
     for (const ComparedObject* pod : change::workload_pods(set, index)) {
-      if (is_being_deleted(pod->tree) || at(pod->tree, {"spec", "nodeName"}).is_null()) continue;
       for (const Value& volume : items(at(pod->tree, {"spec", "volumes"}))) {
         const std::string name(at(volume, "persistentVolumeClaim").text_at("claimName"));
         const ComparedObject* claim = index.find(named_object({"v1", "PersistentVolumeClaim", set.namespace_, name}));
-        if (claim != nullptr && is_deleted_claim(*claim)) return &set;
+        if (claim != nullptr && change::delays_deletion(*pod, *claim)) return &set;
       }
     }
   }

@@ -247,13 +247,7 @@ void observe_pod(const Value& tree, ObservedObject& out) {
   if (owner_kind == "Job" || phase == "Failed" || phase == "Succeeded") return;
   if (is_going) out.troubles = {terminating_trouble(tree, owner_kind == "StatefulSet")};
   if (owner_kind == "StatefulSet" && is_on_lost_node(tree)) {
-    const std::string_view node = text_at(tree, "spec.nodeName");
-    out.troubles = {
-        {is_going ? Weight::blocks : Weight::waits, "NodeLost",
-         concat({"node ", node,
-                 " does not respond, so the pod is not recreated; bring the node back, or shut it down and run `kubectl delete node ", node,
-                 "`, which keeps the PVCs"}),
-         kIfVolumeLost}};
+    out.troubles = {{is_going ? Weight::blocks : Weight::waits, "NodeLost", lost_node_advice(tree), kIfVolumeLost}};
   }
   ObservedPod pod;
   if (owner != nullptr) pod.owner = owner->text_at("name");
@@ -443,6 +437,13 @@ void observe_event(const Value& event, ObservedObject& object) {
         std::max({event.text_at("lastTimestamp"), event.text_at("eventTime"), text_at(event, "series.lastObservedTime")}));
     if (!object.failed_create || object.failed_create->time <= time) object.failed_create = FailedCreate{time, message};
   }
+}
+
+std::string lost_node_advice(const Value& pod) {
+  const std::string_view node = at(pod, "spec").text_at("nodeName");
+  return concat({"node ", node,
+                 " does not respond, so the pod is not recreated; bring the node back, or shut it down and run `kubectl delete node ", node,
+                 "`, which keeps the PVCs"});
 }
 
 }  // namespace pvg

@@ -105,4 +105,7 @@ using ObservedObjects = std::map<std::string, ObservedObject>;  // by object_key
 // Records an Event about the object, if it explains why the object still waits for a volume, an expansion, a pod or its start.
 void observe_event(const Value& event, ObservedObject& object);
 
+// Returns the cause and the remedy for a pod whose node is lost.
+[[nodiscard]] std::string lost_node_advice(const Value& pod);
+
 }  // namespace pvg

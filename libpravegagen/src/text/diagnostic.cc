@@ -23,6 +23,8 @@ const std::vector<CodeFacts>& code_table() {
 
 std::string code_text(Code code) { return "PVG" + std::to_string(static_cast<unsigned>(code)); }
 
+std::string accept_key(Code code, std::string_view object) { return code_text(code).append("=").append(object); }
+
 std::string_view severity_text(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
 
 void Diagnostics::add(Diagnostic diagnostic) {

@@ -36,6 +36,8 @@ struct CodeFacts {
 
 // "PVG1203".
 [[nodiscard]] std::string code_text(Code code);
+// Returns the value for --accept that acknowledges a finding about an object, such as "PVG1907=PravegaCluster/pravega".
+[[nodiscard]] std::string accept_key(Code code, std::string_view object);
 
 [[nodiscard]] std::string_view severity_text(Severity severity);
 

@@ -322,6 +322,13 @@ class ApplyTest(unittest.TestCase):
             log = self.hook(code, {"accept": value}, f"config: {{tickTime: {tick_time}}}")
             self.assertEqual("has been used" in log, bool(code), log)
 
+    def test_retries_of_the_hook_stop_no_further_pod(self) -> None:
+        self.hook(0, {}, "replicas: 3")
+        self.cluster.pod_faults.append(PodFault(r"zk-\d", "CrashLoopBackOff"))
+        logs = [self.hook(1, {"accept": "missing-pods"}, "config: {tickTime: 3000}") for _ in range(2)]
+        self.assertEqual(["has been used" in log for log in logs], [False, True])
+        self.assertEqual([name for name in self.cluster.deleted if name.startswith("Pod/")], ["Pod/zk-2"])
+
     def test_hook_records_a_replacement_before_the_next_stage(self) -> None:
         self.hook(0, {}, "replicas: 3")
         self.cluster.fail_pod("zk-2")

@@ -24,13 +24,13 @@ TOLERATIONS = [{"key": "dedicated", "operator": "Exists"}]
 
 
 @contextlib.contextmanager
-def pending(stack: Stack, pod: str) -> Iterator[None]:
+def pending(stack: Stack, pod: str, taint: str = "dedicated") -> Iterator[None]:
     """Only a pod with a toleration can be scheduled meanwhile."""
-    stack.kubectl("taint", "nodes", "--all", "dedicated=x:NoSchedule")
+    stack.kubectl("taint", "nodes", "--all", f"{taint}=x:NoSchedule")
     stack.kubectl("delete", "pod", pod)
     wait_until(f"{pod} is unschedulable", 60, lambda: "" if "Unschedulable" in stack.kubectl("get", "pods", "-o", "json") else "not yet")
     yield
-    stack.kubectl("taint", "nodes", "--all", "dedicated-")
+    stack.kubectl("taint", "nodes", "--all", f"{taint}-")
 
 
 def await_controllers(stack: Stack, count: int) -> None:
@@ -58,6 +58,11 @@ def plans(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         output = owner.typist.types(f"{owner.command('apply --yes --timeout=8m')} 2>&1\n")
         require("cannot be queried" not in output, output)
         await_new_bookies(stack, before)
+    with timed("a replaced bookie and its Jobs get a new toleration"), pending(stack, f"{BOOKIE}-1", "pool"):
+        before = uids(stack, "pvc")
+        owner.settings[f"{BK}.podTemplate.spec.tolerations"] = [{"key": "pool", "operator": "Exists"}]
+        owner.typist.types(f"{owner.command(f'apply --yes --timeout=10m --replace={BOOKIE}-1')} 2>&1\n")
+        require(len(before - uids(stack, "pvc")) == 3, "exactly one bookie must have new PVCs")
     stack.serves()
     with timed("a teardown keeps the pods that protect deleted PVCs"):
         before = uids(stack, "pods,pvc")

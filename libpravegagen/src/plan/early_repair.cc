@@ -1,4 +1,4 @@
-#include "plan/zone_repair.h"
+#include "plan/early_repair.h"
 
 #include <algorithm>
 
@@ -16,17 +16,29 @@ namespace {
 
 // The new pod template must work in the existing StatefulSet, with its existing PVCs.
 bool needs_repair(const Change& change, const LiveState& live) {
-  if (change.before == nullptr || !is_bookies(*change.after) || !live.has_down_pod(*change.after)) return false;
+  if (change.before == nullptr || change.after->kind != "StatefulSet" || !live.has_down_pod(*change.after)) return false;
   const ObjectDifference& difference = *change.difference;
   const bool replaces_pods = is_held(change) || changes_field(difference, "spec.template");
   return replaces_pods && !changes_field(difference, "spec.selector") && !changes_field(difference, "spec.serviceName") &&
          claim_templates(*change.before) == claim_templates(*change.after);
 }
 
+bool shrinks_broken_ensemble(const Change& change, const LiveState& live) {
+  if (change.after->node->component != Component::zookeeper || !needs_repair(change, live) || live.never_ran(*change.after)) return false;
+  const std::int64_t remaining = desired_replicas(change.after->tree);
+  if (remaining >= desired_replicas(change.before->tree)) return false;
+  for (ServerPod member{*change.after, 0}; member.ordinal < remaining; ++member.ordinal) {
+    if (const ComparedObject* pod = member.live_pod(live); pod != nullptr && is_stuck(pod->tree)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
-bool add_zone_repair(const Group& group, const RolloutState& state, Stage& stage) {
-  if (std::ranges::count_if(group.workloads, [&](const Change& one) { return needs_repair(one, state.live); }) < 2) return false;
+bool add_early_repair(const Group& group, const RolloutState& state, Stage& stage) {
+  const auto is_broken_zone = [&](const Change& one) { return is_bookies(*one.after) && needs_repair(one, state.live); };
+  if (std::ranges::count_if(group.workloads, is_broken_zone) < 2 && !shrinks_broken_ensemble(group.workloads.front(), state.live))
+    return false;
   for (const Change& change : group.workloads) {
     if (!needs_repair(change, state.live)) continue;
     const ComparedObject& set = *change.after;
