@@ -91,9 +91,11 @@ class Incidents(ScenarioCase):
         self.accept()
         self.assert_done()
 
-    def test_member_gets_the_cure_before_a_scale_down(self):
-        self.start_with_cure(LARGE_ZOOKEEPER, "zookeeper", "scheduling", ["zk-1"], scale(ZK, 3))
-        self.assert_done()
+    def test_member_gets_the_cure_before_a_resize(self):
+        for deployment, fault, pods, size in ((LARGE_ZOOKEEPER, "scheduling", ["zk-1"], 3), (ZOOKEEPER, "memory", ["zk-0", "zk-1"], 5),
+                                              (OPERATOR_MODE, "scheduling", ["zk-0"], 5)):
+            self.start_with_cure(deployment, "zookeeper", fault, pods, scale(ZK, size))
+            self.assert_done()
 
     def test_cure_passes_a_rollout_of_zookeeper_that_cannot_finish(self):
         stores = [f"{STORES}-{i}" for i in range(3)]

@@ -23,11 +23,18 @@ bool needs_repair(const Change& change, const LiveState& live) {
          claim_templates(*change.before) == claim_templates(*change.after);
 }
 
-bool shrinks_broken_ensemble(const Change& change, const LiveState& live) {
-  if (change.after->node->component != Component::zookeeper || !needs_repair(change, live) || live.never_ran(*change.after)) return false;
-  const std::int64_t remaining = desired_replicas(change.after->tree);
-  if (remaining >= desired_replicas(change.before->tree)) return false;
-  for (ServerPod member{*change.after, 0}; member.ordinal < remaining; ++member.ordinal) {
+std::int64_t lasting_members(const Change& ensemble) {
+  return std::min(desired_replicas(ensemble.before->tree), desired_replicas(ensemble.after->tree));
+}
+
+bool resizes_broken_ensemble(const Change& change, const LiveState& live) {
+  const ComparedObject& set = *change.after;
+  if (!needs_repair(change, live)) return false;
+  const std::int64_t current = desired_replicas(change.before->tree);
+  // The quorum can depend on members that another program has stopped, and only the resize starts them.
+  const bool has_stopped_members = live.pods_with_claims(set, current) > current;
+  if (current == desired_replicas(set.tree) || has_stopped_members || live.never_ran(set)) return false;
+  for (ServerPod member{set, 0}; member.ordinal < lasting_members(change); ++member.ordinal) {
     if (const ComparedObject* pod = member.live_pod(live); pod != nullptr && is_stuck(pod->tree)) return true;
   }
   return false;
@@ -35,12 +42,15 @@ bool shrinks_broken_ensemble(const Change& change, const LiveState& live) {
 
 }  // namespace
 
-bool add_early_repair(const Group& group, const RolloutState& state, Stage& stage) {
-  const auto is_broken_zone = [&](const Change& one) { return is_bookies(*one.after) && needs_repair(one, state.live); };
-  if (std::ranges::count_if(group.workloads, is_broken_zone) < 2 && !shrinks_broken_ensemble(group.workloads.front(), state.live))
-    return false;
+bool needs_early_repair(const Group& group, const LiveState& live) {
+  if (group.component == Component::zookeeper)
+    return std::ranges::any_of(group.workloads, [&](const Change& one) { return resizes_broken_ensemble(one, live); });
+  return std::ranges::count_if(group.workloads, [&](const Change& one) { return is_bookies(*one.after) && needs_repair(one, live); }) > 1;
+}
+
+Stage early_repair_stage(const Group& group, const LiveState& live, Stage stage) {
   for (const Change& change : group.workloads) {
-    if (!needs_repair(change, state.live)) continue;
+    if (!needs_repair(change, live)) continue;
     const ComparedObject& set = *change.after;
     const WorkloadChange what = workload_change(*change.difference, *change.before, set);
     const std::int64_t replicas = what.replicas_before.value_or(1);
@@ -56,11 +66,13 @@ bool add_early_repair(const Group& group, const RolloutState& state, Stage& stag
       stage.actions.emplace_back(steps::change(set, std::move(held))).preconditions.replicas = {replicas};
     }
     stage.actions.push_back(steps::delete_broken(set, replicas));
+    if (group.component == Component::zookeeper)
+      stage.gates.push_back(steps::none_missing(set.namespace_, {set.name, lasting_members(change), true}));
   }
   stage.title = "Update the pods that are down among " + group_title(group.component, *group.origin);
   stage.notes.emplace_back("The pods keep their PVCs. Ready pods keep running until the next stage.");
   stage.rollback.clear();
-  return true;
+  return stage;
 }
 
 }  // namespace pvg

@@ -85,6 +85,8 @@ class GroupPlanner {
     Stage first;
     first.component = component_text(group.component);
     add_supports(group, first);
+    has_repair_ = needs_early_repair(group, state_.live);
+    if (!has_repair_) store_new_size(group, first);
     bool is_reissued = false;
     for (const Change& change : group.supports) is_reissued = await_certificate(change, state_, first) || is_reissued;
     if (group.workloads.empty()) {
@@ -99,8 +101,10 @@ class GroupPlanner {
     if (expands) allow_expansion(group, state_, first);
     Stage empty;
     empty.component = first.component;
-    has_repair_ = add_early_repair(group, state_, first);
-    if (has_repair_) state_.out.stages.push_back(std::exchange(first, empty));
+    if (has_repair_) {
+      state_.out.stages.push_back(early_repair_stage(group, state_.live, std::exchange(first, empty)));
+      store_new_size(group, first);
+    }
     for (const Change& workload : group.workloads) add_workload(group, workload, std::exchange(first, empty));
     if (resized_) {
       // The record must outlast the wait, in case the ensemble fails meanwhile. Programs expect the stage to end with that wait.
@@ -173,11 +177,10 @@ class GroupPlanner {
     add_change(changed, stage.actions);
     add_change(restored, stage.rollback);
     describe_rollback(stage.rollback);
-    if (group.component == Component::zookeeper) store_new_size(group, stage);
   }
 
   void store_new_size(const Group& group, Stage& stage) {
-    const ComparedObject* ensemble = first_of(group, is_workload);
+    const ComparedObject* ensemble = group.component == Component::zookeeper ? first_of(group, is_workload) : nullptr;
     if (ensemble == nullptr || (!group.has_size_job && group.workloads.empty())) return;
     const ComparedObject* before = state_.before.find(*ensemble);
     const bool needs_fix_first = group.has_size_job && state_.live.never_ran(*ensemble);
