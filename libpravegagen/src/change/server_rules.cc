@@ -12,7 +12,7 @@
 #include "graph/images.h"
 #include "model/zookeeper_ports.h"
 #include "program/kinds.h"
-#include "resources/object_names.h"
+#include "resources/component.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "rules/operator_status.h"
@@ -119,7 +119,7 @@ class ServerRules {
       }
       for (const ComparedObject* pod : workload_pods(*workload, comparison_.old_context)) {
         for (const Value& container : items(at(pod->tree, {"spec", "containers"}))) {
-          if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) continue;
+          if (!is_server_container(container.text_at("name"))) continue;
           versions.push_back(parse_image(std::string(container.text_at("image"))).tag);
           is_known = is_known || versions.back() != versions.front() ||
                      at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) != at(current->tree, {"status", "updateRevision"});

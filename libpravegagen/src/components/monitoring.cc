@@ -16,17 +16,6 @@ constexpr std::int64_t kColumns = 24;
 constexpr std::int64_t kPanelWidth = 8;
 constexpr std::int64_t kPanelHeight = 7;
 
-Component component_of(Monitored monitored) {
-  switch (monitored) {
-    case Monitored::zookeeper: return Component::zookeeper;
-    case Monitored::bookie: return Component::bookie;
-    case Monitored::segment_store: return Component::segment_store;
-    case Monitored::controller: return Component::controller;
-    case Monitored::pravega: return Component::pravega;
-  }
-  return Component::pravega;
-}
-
 kube::ObjectMeta metadata(const MonitoringObject& object) { return {object.name, object.namespace_, "", object.labels, {}}; }
 
 Value labels_value(const TextMap& labels) {
@@ -143,7 +132,7 @@ std::string dashboard_text(const DashboardModel& model) {
 }
 
 void add(const MonitoringObject& about, Role role, kube::Object object, Graph& graph) {
-  graph.add(component_of(about.component), role, about.origin, std::move(object));
+  graph.add(about.component, role, about.origin, std::move(object));
 }
 
 }  // namespace

@@ -20,23 +20,16 @@ namespace {
 // may be bound only when a pod uses it, and an autoscaler looks for what it scales. What the user has beside it, such as Secrets, is in
 // the first wave too, unless told otherwise.
 constexpr int kFirst = 0;
-constexpr int kBookies = kFirst + 3;
+constexpr int kBookies = row_of(Component::bookie).wave;
 
 int wave_of_kind(const Node& node) {
-  constexpr int kSegmentStores = kBookies + 1;
-  constexpr int kLast = kBookies + 3;
+  constexpr int kLast = std::ranges::max(kComponents, {}, &ComponentRow::wave).wave + 1;
   switch (node.role) {
     case Role::size_job: return kFirst + 1;
-    case Role::claim: return kSegmentStores;
+    case Role::claim: return row_of(Component::segment_store).wave;
     case Role::autoscaler: return kLast;
-    case Role::workload: break;
+    case Role::workload: return row_of(node.component).wave;
     default: return kFirst;
-  }
-  switch (node.component) {
-    case Component::zookeeper: return kFirst + 2;
-    case Component::bookie: return kBookies;
-    case Component::segment_store: return kSegmentStores;
-    default: return kBookies + 2;
   }
 }
 

@@ -12,6 +12,7 @@
 #include "effective/start_scripts.h"
 #include "graph/images.h"
 #include "resources/bookkeeper_image.h"
+#include "resources/component.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
 #include "resources/pravega_image.h"
@@ -253,7 +254,7 @@ std::string_view ServerConfig::system_property(std::string_view name) const {
 
 const Value* server_container(const Value& workload) {
   for (const Value& container : items(at(workload, {"spec", "template", "spec", "containers"}))) {
-    if (std::ranges::count(names::kServerContainers, container.text_at("name")) > 0) return &container;
+    if (is_server_container(container.text_at("name"))) return &container;
   }
   return nullptr;
 }
@@ -264,14 +265,10 @@ std::optional<ServerConfig> server_config(const Value& workload, std::string_vie
   ServerConfig server;
   server.container = container;
   server.pod = &at(workload, {"spec", "template", "spec"});
-  const std::string_view name = container->text_at("name");
-  if (name == names::kBookieContainer) {
-    server.component = Component::bookie;
-    server.product = Product::bookkeeper;
-  } else if (name != names::kZookeeperContainer) {
-    server.component = name == names::kControllerContainer ? Component::controller : Component::segment_store;
-    server.product = Product::pravega;
-  }
+  const ComponentRow& row = *find_component(&ComponentRow::container, container->text_at("name"));
+  server.component = row.component;
+  if (row.owner_kind == "BookkeeperCluster") server.product = Product::bookkeeper;
+  if (row.owner_kind == "PravegaCluster") server.product = Product::pravega;
   identify_image(workload, server);
   server.environment = environment_of(*container, find, server.unread);
   run_start_script(server, find);

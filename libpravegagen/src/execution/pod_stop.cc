@@ -8,7 +8,7 @@
 #include "execution/writes.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
-#include "resources/object_names.h"
+#include "resources/component.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -23,8 +23,7 @@ std::string pod_name(const Value& pod) { return std::string(metadata_text(pod, "
 
 Component component_of_pod(const Value& pod) {
   for (const Value& container : items(at(pod, {"spec", "containers"}))) {
-    if (container.text_at("name") == names::kBookieContainer) return Component::bookie;
-    if (container.text_at("name") == names::kZookeeperContainer) return Component::zookeeper;
+    if (const ComponentRow* row = find_component(&ComponentRow::container, container.text_at("name"))) return row->component;
   }
   return Component::segment_store;
 }

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "graph/audit_pod.h"
-#include "resources/object_names.h"
+#include "resources/component.h"
 
 namespace pvg::detail {
 
@@ -76,7 +76,7 @@ const Value& context_of(const kube::OrUser<kube::Container>& container) {
 // The builder mounts /tmp before the overlays run, so only an overlay can cause this.
 void audit_writable_tmp(const Value& container, Findings& findings) {
   if (at(container, {"securityContext", "readOnlyRootFilesystem"}) != Value(true)) return;
-  if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) return;
+  if (!is_server_container(container.text_at("name"))) return;
   const auto is_tmp = [](const Value& mount) { return mount.text_at("mountPath") == "/tmp" || mount.text_at("mountPath") == "/tmp/"; };
   if (std::ranges::any_of(items(at(container, "volumeMounts")), is_tmp)) return;
   findings.warning(Code::refused_value, findings.path_to_key("readOnlyRootFilesystem"),

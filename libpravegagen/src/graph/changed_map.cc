@@ -110,9 +110,8 @@ Role role_of(std::string_view kind) {
 }
 
 Component component_of(const ObjectPlace& place) {
-  for (const Component component :
-       {Component::zookeeper, Component::bookie, Component::long_term_storage, Component::segment_store, Component::controller}) {
-    if (std::find(place.begin(), place.end(), component_text(component)) != place.end()) return component;
+  for (const ComponentRow& row : kComponents) {
+    if (std::find(place.begin(), place.end(), row.key) != place.end()) return row.component;
   }
   return Component::pravega;
 }

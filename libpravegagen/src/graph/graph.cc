@@ -7,18 +7,6 @@
 
 namespace pvg {
 
-std::string_view component_text(Component component) {
-  switch (component) {
-    case Component::zookeeper: return "zookeeper";
-    case Component::bookie: return "bookie";
-    case Component::long_term_storage: return "longTermStorage";
-    case Component::segment_store: return "segmentStore";
-    case Component::controller: return "controller";
-    case Component::pravega: return "pravega";
-  }
-  return {};
-}
-
 std::string_view role_text(Role role) {
   switch (role) {
     case Role::service_account: return "serviceAccount";

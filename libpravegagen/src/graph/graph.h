@@ -9,10 +9,9 @@
 #include <utility>
 
 #include "kubernetes/objects.h"
+#include "resources/component.h"
 
 namespace pvg {
-
-enum class Component : std::uint8_t { zookeeper, bookie, long_term_storage, segment_store, controller, pravega };
 
 enum class Role : std::uint8_t {
   service_account,
@@ -41,8 +40,7 @@ enum class Role : std::uint8_t {
   dashboard,
 };
 
-[[nodiscard]] std::string_view component_text(Component component);  // "segmentStore"
-[[nodiscard]] std::string_view role_text(Role role);                 // "headlessService"
+[[nodiscard]] std::string_view role_text(Role role);  // "headlessService"
 
 struct Node {
   Component component;

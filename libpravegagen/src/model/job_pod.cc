@@ -8,7 +8,7 @@
 
 #include "model/placement.h"
 #include "model/security.h"
-#include "resources/object_names.h"
+#include "resources/component.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -103,7 +103,7 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   const Value& server_spec = at(server_template, "spec");
   const Value::List& containers = items(at(server_spec, "containers"));
   const auto found = std::ranges::find_if(
-      containers, [](const Value& one) { return std::ranges::count(names::kServerContainers, one.text_at("name")) > 0; });
+      containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
   const Value server = found == containers.end() ? Value() : *found;
 
   Value spec = Value::map({{"restartPolicy", "Never"}});

@@ -12,6 +12,7 @@
 #include "kubernetes/objects.h"
 #include "model/effective_settings.h"
 #include "model/monitoring.h"
+#include "resources/component.h"
 #include "resources/text_volumes.h"
 #include "schema/table.h"
 #include "value/value.h"
@@ -456,5 +457,16 @@ struct Model {
   std::vector<BookieModel> bookkeeper;
   std::vector<PravegaModel> pravega;
 };
+
+// Calls visit(component, workload) for each workload of a Model, which can be const.
+template <typename AnyModel, typename Visit>
+void for_each_workload(AnyModel& model, Visit visit) {
+  for (auto& ensemble : model.zookeeper) visit(Component::zookeeper, ensemble.workload);
+  for (auto& bookies : model.bookkeeper) visit(Component::bookie, bookies.workload);
+  for (auto& pravega : model.pravega) {
+    visit(Component::segment_store, pravega.segment_store.workload);
+    visit(Component::controller, pravega.controller.workload);
+  }
+}
 
 }  // namespace pvg

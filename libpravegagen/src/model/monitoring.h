@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "resources/component.h"
 #include "schema/table.h"
 #include "value/value.h"
 
@@ -17,11 +18,9 @@ struct Model;
 struct Platform;
 struct Program;
 
-enum class Monitored : std::uint8_t { zookeeper, bookie, segment_store, controller, pravega };
-
 // What every object of it has.
 struct MonitoringObject {
-  Monitored component = Monitored::pravega;
+  Component component = Component::pravega;
   const Document* origin = nullptr;
   std::string name;
   std::string namespace_;

@@ -52,21 +52,9 @@ Value with(const ComparedObject& object, std::string_view path, Value value) {
   return tree;
 }
 
-std::string_view component_title(Component component) {
-  switch (component) {
-    case Component::zookeeper: return "ZooKeeper members";
-    case Component::bookie: return "bookies";
-    case Component::long_term_storage: return "long-term storage";
-    case Component::segment_store: return "segment stores";
-    case Component::controller: return "controllers";
-    case Component::pravega: return "monitoring objects";
-  }
-  return {};
-}
-
 // The title of a stage that changes only objects other than workloads.
 std::string supports_title(const Group& group) {
-  const bool has_pods = group.component != Component::long_term_storage && group.component != Component::pravega;
+  const bool has_pods = row_of(group.component).has_pods();
   return (has_pods ? "Update the supporting objects (not the pods) of " : "Configure ") + group_title(group.component, *group.origin);
 }
 
@@ -478,7 +466,7 @@ bool changes_field(const ObjectDifference& difference, std::string_view top) {
 }
 
 std::string group_title(Component component, const Document& origin) {
-  return concat({"the ", component_title(component), " of \"", metadata_text(origin.root, "name"), "\""});
+  return concat({"the ", row_of(component).title, " of \"", metadata_text(origin.root, "name"), "\""});
 }
 
 void add_group(const Group& group, RolloutState& state) { GroupPlanner(state).add_group(group); }

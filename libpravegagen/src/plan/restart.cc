@@ -21,18 +21,16 @@ namespace pvg {
 
 namespace {
 
-struct RestartName {
-  std::string_view name;
-  Component component;
-  std::string_view kind;
-};
-
-constexpr auto kRestartNames = std::to_array<RestartName>({
-    {"zookeeper", Component::zookeeper, "ZookeeperCluster"},
-    {"bookie", Component::bookie, "BookkeeperCluster"},
-    {"segment-store", Component::segment_store, "PravegaCluster"},
-    {"controller", Component::controller, "PravegaCluster"},
-});
+// Returns "a, b or c".
+std::string restart_names() {
+  std::vector<std::string> names;
+  for (const ComponentRow& row : kComponents) {
+    if (row.has_pods()) names.emplace_back(row.restart_name);
+  }
+  const std::string last = names.back();
+  names.pop_back();
+  return concat({join(names, ", "), " or ", last});
+}
 
 Action wait_for_certificate(const ComparedObject& certificate) {
   return {"Wait for cert-manager to issue " + title_of(certificate), op::AwaitReady{}, reference_of(certificate)};
@@ -135,24 +133,24 @@ class RestartFinder {
 }  // namespace
 
 bool names_workload(std::string_view value, const ComparedObject& object) {
-  const auto known = std::ranges::find(kRestartNames, object.node->component, &RestartName::component);
-  if (!is_workload(object) || known == kRestartNames.end()) return false;
-  return value == known->name || value == concat({known->name, "/", metadata_text(object.node->origin->root, "name")});
+  const std::string_view name = row_of(object.node->component).restart_name;
+  if (!is_workload(object) || name.empty()) return false;
+  return value == name || value == concat({name, "/", metadata_text(object.node->origin->root, "name")});
 }
 
 void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
   for (const std::string& name : input.restart) {
-    const auto known = std::ranges::find(kRestartNames, split(name, '/').front(), &RestartName::name);
+    const ComponentRow* known = find_component(&ComponentRow::restart_name, split(name, '/').front());
     const auto is_meant = [&](const ComparedObject& object) { return names_workload(name, object); };
     Diagnostic problem;
     problem.code = Code::unknown_question;
-    if (known == kRestartNames.end()) {
+    if (known == nullptr) {
       problem.message = "cannot restart " + quoted(name) + ", because it is not a component";
-      problem.hint = "use zookeeper, bookie, segment-store or controller";
+      problem.hint = "use " + restart_names();
     } else if (std::ranges::none_of(input.after, is_meant)) {
       problem.message =
-          "cannot restart " + name + ", because the input contains no " + (name == known->name ? "" : "such ") + std::string(known->kind);
-      problem.hint = "add the " + std::string(known->kind) + " to the input, or remove --restart=" + name;
+          "cannot restart " + name + ", because the input contains no " + (name == known->restart_name ? "" : "such ") + std::string(known->owner_kind);
+      problem.hint = "add the " + std::string(known->owner_kind) + " to the input, or remove --restart=" + name;
     } else if (input.before.empty()) {
       problem.message = "cannot restart " + name + ", because the plan is for a first installation";
       problem.hint = "if the cluster is running, pass its state with --from-cluster, --live or --old; otherwise remove --restart";
@@ -166,7 +164,7 @@ void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
 void find_restarts(const RolloutInput& input, RolloutState& state) {
   const RestartFinder finder(input, state);
   for (const ComparedObject& workload : input.after) {
-    if (!is_workload(workload) || std::ranges::count(kRestartNames, workload.node->component, &RestartName::component) == 0) continue;
+    if (!is_workload(workload) || !row_of(workload.node->component).has_pods()) continue;
     std::optional<Restart> restart = finder.restart_of(workload);
     if (!restart) continue;
     for (const ComparedObject* certificate : restart->certificates) state.certificate_users.emplace(certificate, &workload);

@@ -89,8 +89,9 @@ class RolloutPlanner {
     admit_old_bookies();
     delay_servers();
     finish_removals();
-    for (const Component component :
-         {Component::long_term_storage, Component::zookeeper, Component::bookie, Component::segment_store, Component::controller}) {
+    for (const ComponentRow& row : kComponents) {
+      const Component component = row.component;
+      if (component == Component::pravega) continue;  // Monitoring follows the servers that change after their clients.
       add_turn(component, false);
       if (component == Component::bookie) state_.out.stages.insert(state_.out.stages.end(), after_bookies.begin(), after_bookies.end());
     }

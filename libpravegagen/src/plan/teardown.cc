@@ -44,7 +44,7 @@ class TeardownPlanner {
       }
     }
     if (input_.delete_data) check_other_clusters();
-    stop({Component::segment_store, Component::controller}, "Stop the segment stores and controllers; clients can no longer connect");
+    stop(clients_of(Component::bookie), "Stop the segment stores and controllers; clients can no longer connect");
     stop({Component::bookie}, "Stop the bookies");
     if (input_.delete_data) remove_metadata();
     stop({Component::zookeeper}, "Stop ZooKeeper");
@@ -73,6 +73,14 @@ class TeardownPlanner {
   [[nodiscard]] bool may_have_orphans(const ComparedObject& set) const {
     const ComparedObject* live = input_.live == nullptr ? nullptr : live_.find(set);
     return live == nullptr || is_being_deleted(live->tree) || integer_at(live->tree, {"status", "replicas"}) < desired_replicas(live->tree);
+  }
+
+  static std::vector<Component> clients_of(Component servers) {
+    std::vector<Component> out;
+    for (const ComponentRow& row : kComponents) {
+      if (row.needs.contains(servers)) out.push_back(row.component);
+    }
+    return out;
   }
 
   void stop(const std::vector<Component>& components, std::string title) {

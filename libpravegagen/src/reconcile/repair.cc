@@ -140,8 +140,7 @@ class Repairs {
   // A cluster that has stopped entirely starts in the usual order.
   [[nodiscard]] bool awaits_servers(const ComparedObject& workload) const {
     return std::ranges::any_of(rendered_, [&](const ComparedObject& server) {
-      const Component component = server.node->component;
-      if (!is_workload(server) || component > Component::bookie || component >= workload.node->component) return false;
+      if (!is_workload(server) || !row_of(workload.node->component).needs.contains(server.node->component)) return false;
       const ComparedObject* same = live_.find(server);
       return same == nullptr || integer_at(same->tree, {"status", "readyReplicas"}) == 0;
     });
@@ -245,7 +244,7 @@ std::string competing_autoscaler(const std::vector<ComparedObject>& rendered, co
     // An autoscaler ignores a workload that has no replicas.
     if (same == nullptr || replicas_of(*same) == replicas_of(workload) || desired_replicas(same->tree) == 0) continue;
     return concat({title_of(*scaler), " scales ", title_of(workload), ", but the custom resource sets that replica count. ",
-                   workload.node->component > Component::bookie
+                   row_of(workload.node->component).owner_kind == "PravegaCluster"
                        ? "Delete the autoscaler, and set spec.autoscaling in the RenderConfig instead"
                        : "For autoscaling, set its scaleTargetRef to the custom resource instead"});
   }

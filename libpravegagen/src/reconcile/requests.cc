@@ -57,14 +57,12 @@ void add_pending_requests(const Value& resource, const Value& requests, std::vec
   // The text after "@" only makes the value new.
   const auto words = [&](std::string_view key) { return comma_separated(split(pending(key), '@').front()); };
   for (std::string& pod : words("replace")) replace.push_back(std::move(pod));
-  const std::string_view kind = resource.text_at("kind");
-  const std::vector<std::string> components = comma_separated(kind == "PravegaCluster"     ? "segment-store,controller"
-                                                              : kind == "ZookeeperCluster" ? "zookeeper"
-                                                                                           : "bookie");
   std::vector<std::string> named = words("restart");
   const bool has_new_secrets = !pending("secrets").empty() && !handled.text_at("secrets").empty();
   if (std::erase(named, "true") > 0 || has_new_secrets || !pending("triggerRollingRestart").empty()) {
-    named.insert(named.end(), components.begin(), components.end());
+    for (const ComponentRow& row : kComponents) {
+      if (row.has_pods() && row.owner_kind == resource.text_at("kind")) named.emplace_back(row.restart_name);
+    }
   }
   for (const std::string& component : named) restart.push_back(concat({component, "/", metadata_text(resource, "name")}));
 }

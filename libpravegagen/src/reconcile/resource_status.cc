@@ -150,9 +150,8 @@ void add_endpoints(const Value& resource, const std::vector<ComparedObject>& liv
 bool has_our_status(const Value& resource) { return !condition_of(resource, "Reconciling").is_null(); }
 
 bool affects(std::string_view component, const Value& resource) {
-  return component.empty() || resource.text_at("kind") == (component == component_text(Component::zookeeper) ? "ZookeeperCluster"
-                                                           : component == component_text(Component::bookie)  ? "BookkeeperCluster"
-                                                                                                             : "PravegaCluster");
+  const ComponentRow* row = find_component(&ComponentRow::key, component);
+  return row == nullptr || resource.text_at("kind") == row->owner_kind;
 }
 
 Value resource_status(const Value& resource, const NextStep& step, const std::vector<ComparedObject>& live, std::string_view now) {

@@ -8,6 +8,7 @@
 #include "catalog/compaction.h"
 #include "catalog/properties.h"
 #include "catalog/storage_limits.h"
+#include "resources/component.h"
 #include "resources/object_names.h"
 #include "resources/operator_values.h"
 #include "resources/spec_access.h"
@@ -64,7 +65,7 @@ TextMap bookie_system_properties(const TextList& jvm_options) {
 Value server_resources(const WorkloadModel& workload) {
   Value patch;
   for (const Value& container : items(at(workload.pod_patch, {"spec", "containers"}))) {
-    if (std::ranges::count(names::kServerContainers, container.text_at("name")) > 0) patch = at(container, "resources");
+    if (is_server_container(container.text_at("name"))) patch = at(container, "resources");
   }
   Value out;
   for (const std::string_view part : {"limits", "requests"}) {
@@ -235,16 +236,12 @@ void add_processor_count(const WorkloadModel& workload, TextList& jvm_options) {
 }
 
 void size_init_containers(Model& model) {
-  const auto size = [](WorkloadModel& workload) {
+  for_each_workload(model, [](Component /*component*/, WorkloadModel& workload) {
     for (PreparationModel& one : workload.preparations) inherit_resources(workload, one.container, one.resources);
     if (workload.secret_properties)
       inherit_resources(workload, workload.secret_properties->container, workload.secret_properties->resources);
-  };
-  for (ZookeeperModel& zookeeper : model.zookeeper) size(zookeeper.workload);
-  for (BookieModel& bookies : model.bookkeeper) size(bookies.workload);
+  });
   for (PravegaModel& pravega : model.pravega) {
-    size(pravega.segment_store.workload);
-    size(pravega.controller.workload);
     if (pravega.controller.plugins) inherit_resources(pravega.controller.workload, "plugin-", pravega.controller.plugins->resources);
   }
 }

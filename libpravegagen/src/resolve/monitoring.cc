@@ -24,11 +24,11 @@ using monitoring::PanelRow;
 constexpr std::string_view kMonitoringComponent = "monitoring";
 constexpr std::string_view kDashboardLabel = "grafana_dashboard";  // what Grafana's sidecar looks for
 
-MonitoringObject object(Monitored component, const WorkloadModel& workload, std::string name, TextMap labels) {
+MonitoringObject object(Component component, const WorkloadModel& workload, std::string name, TextMap labels) {
   return {component, workload.origin, std::move(name), workload.namespace_, std::move(labels)};
 }
 
-PodMonitorModel pod_monitor(Monitored component, const WorkloadModel& workload, std::string name, std::string_view port,
+PodMonitorModel pod_monitor(Component component, const WorkloadModel& workload, std::string name, std::string_view port,
                             std::string_view path) {
   PodMonitorModel model;
   model.object = object(component, workload, std::move(name), workload.labels.object);
@@ -152,24 +152,24 @@ Facts Resolver::bookie_facts(std::size_t index) const {
 
 void Resolver::add_pod_monitors() {
   for (const ZookeeperModel& zookeeper : model_.zookeeper) {
-    out_.pod_monitors.push_back(pod_monitor(Monitored::zookeeper, zookeeper.workload, zookeeper.workload.name, "metrics", "/metrics"));
+    out_.pod_monitors.push_back(pod_monitor(Component::zookeeper, zookeeper.workload, zookeeper.workload.name, "metrics", "/metrics"));
   }
   for (std::size_t i = 0; i < program_.bookkeeper.size(); ++i) {
     const BookkeeperResource& resource = program_.bookkeeper[i];
     const BookieModel& set = *sets_of(resource).front();
     if (!settings_.bookies[i].exports_prometheus) continue;
     // The label that tells a set of a zone from the others is not in what they have in common.
-    out_.pod_monitors.push_back(pod_monitor(Monitored::bookie, set.workload, names::bookie(resource.name), "http", "/metrics"));
+    out_.pod_monitors.push_back(pod_monitor(Component::bookie, set.workload, names::bookie(resource.name), "http", "/metrics"));
     out_.pod_monitors.back().names_no_format = true;
   }
-  const auto add = [&](Monitored component, const WorkloadModel& workload, const EffectiveSettings& settings) {
+  const auto add = [&](Component component, const WorkloadModel& workload, const EffectiveSettings& settings) {
     out_.pod_monitors.push_back(pod_monitor(component, workload, workload.name, names::kRestPort, "/prometheus"));
     out_.pod_monitors.back().tls = settings.has_tls;
   };
   for (std::size_t i = 0; i < model_.pravega.size(); ++i) {
     const PravegaModel& pravega = model_.pravega[i];
-    if (pravega.segment_store.rest_port) add(Monitored::segment_store, pravega.segment_store.workload, settings_.segment_stores[i]);
-    if (settings_.controllers[i].exports_prometheus) add(Monitored::controller, pravega.controller.workload, settings_.controllers[i]);
+    if (pravega.segment_store.rest_port) add(Component::segment_store, pravega.segment_store.workload, settings_.segment_stores[i]);
+    if (settings_.controllers[i].exports_prometheus) add(Component::controller, pravega.controller.workload, settings_.controllers[i]);
   }
 }
 
@@ -178,20 +178,20 @@ void Resolver::add_all_alerts() {
     const ZookeeperModel& zookeeper = model_.zookeeper[i];
     const std::string& cluster = zookeeper.cluster;
     out_.alerts.push_back(
-        {object(Monitored::zookeeper, zookeeper.workload, names::zookeeper_alerts(cluster), labels(App::zookeeper, cluster)),
+        {object(Component::zookeeper, zookeeper.workload, names::zookeeper_alerts(cluster), labels(App::zookeeper, cluster)),
          {alert_group("zookeeper", monitoring::zookeeper_alerts(), zookeeper_facts(i))}});
   }
   for (std::size_t i = 0; i < program_.bookkeeper.size(); ++i) {
     const std::string& cluster = program_.bookkeeper[i].name;
     const WorkloadModel& workload = sets_of(program_.bookkeeper[i]).front()->workload;
-    out_.alerts.push_back({object(Monitored::bookie, workload, names::bookie_alerts(cluster), labels(App::bookkeeper, cluster)),
+    out_.alerts.push_back({object(Component::bookie, workload, names::bookie_alerts(cluster), labels(App::bookkeeper, cluster)),
                            {alert_group("bookie", monitoring::bookie_alerts(), bookie_facts(i))}});
   }
   for (std::size_t i = 0; i < program_.pravega.size(); ++i) {
     const std::string& cluster = program_.pravega[i].name;
     const PravegaModel& pravega = model_.pravega[i];
     out_.alerts.push_back(
-        {object(Monitored::pravega, pravega.controller.workload, names::pravega_alerts(cluster), labels(App::pravega, cluster)),
+        {object(Component::pravega, pravega.controller.workload, names::pravega_alerts(cluster), labels(App::pravega, cluster)),
          {alert_group("segment-store", monitoring::segment_store_alerts(), store_facts(i)),
           alert_group("controller", monitoring::controller_alerts(), controller_facts(i))}});
   }
@@ -228,7 +228,7 @@ void Resolver::add_dashboards() {
     const std::string& cluster = program_.pravega[i].name;
     const PravegaModel& pravega = model_.pravega[i];
     const WorkloadModel& workload = pravega.controller.workload;
-    DashboardModel made = dashboard(object(Monitored::pravega, workload, names::pravega_dashboard(cluster), labels(App::pravega, cluster)),
+    DashboardModel made = dashboard(object(Component::pravega, workload, names::pravega_dashboard(cluster), labels(App::pravega, cluster)),
                                     title_of("Pravega", cluster, workload.namespace_));
     made.rows.push_back(panel_row("Segment stores", monitoring::segment_store_panels(), store_facts(i)));
     made.rows.push_back(panel_row("Controllers", monitoring::controller_panels(), controller_facts(i)));
@@ -241,7 +241,7 @@ void Resolver::add_dashboards() {
     if (shown_.contains(&resource)) continue;
     const WorkloadModel& workload = sets_of(resource).front()->workload;
     DashboardModel made =
-        dashboard(object(Monitored::bookie, workload, names::bookie_dashboard(resource.name), labels(App::bookkeeper, resource.name)),
+        dashboard(object(Component::bookie, workload, names::bookie_dashboard(resource.name), labels(App::bookkeeper, resource.name)),
                   title_of("BookKeeper", resource.name, resource.namespace_));
     add_bookie_row(&resource, made);
     add_zookeeper_row(links_.bookkeeper[i].zookeeper, made);
@@ -250,7 +250,7 @@ void Resolver::add_dashboards() {
   for (std::size_t i = 0; i < program_.zookeeper.size(); ++i) {
     const ZookeeperResource& resource = program_.zookeeper[i];
     if (shown_.contains(&resource)) continue;
-    DashboardModel made = dashboard(object(Monitored::zookeeper, model_.zookeeper[i].workload, names::zookeeper_dashboard(resource.name),
+    DashboardModel made = dashboard(object(Component::zookeeper, model_.zookeeper[i].workload, names::zookeeper_dashboard(resource.name),
                                            labels(App::zookeeper, resource.name)),
                                     title_of("ZooKeeper", resource.name, resource.namespace_));
     add_zookeeper_row(&resource, made);

@@ -31,16 +31,11 @@ void annotate_account(const std::optional<TextMap>& annotations, WorkloadModel& 
 // one object.
 void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, WorkloadModel& workload) {
   if (workload.makes_account || workload.service_account == "default" || !pod.create_service_account.value_or(true)) return;
-  const auto creates_it = [&](const WorkloadModel& other) {
-    return other.makes_account && other.service_account == workload.service_account && other.namespace_ == workload.namespace_;
-  };
-  if (std::ranges::any_of(model.zookeeper, creates_it, &ZookeeperModel::workload) ||
-      std::ranges::any_of(model.bookkeeper, creates_it, &BookieModel::workload)) {
-    return;
-  }
-  for (const PravegaModel& pravega : model.pravega) {
-    if (creates_it(pravega.controller.workload) || creates_it(pravega.segment_store.workload)) return;
-  }
+  bool exists = false;
+  for_each_workload(model, [&](Component /*component*/, const WorkloadModel& other) {
+    exists = exists || (other.makes_account && other.service_account == workload.service_account && other.namespace_ == workload.namespace_);
+  });
+  if (exists) return;
   Value pull_secrets = detail::pass_through(pod.image_pull_secrets, "[]LocalObjectReference", PassThroughAge::zookeeper_operator);
   workload.makes_account = ServiceAccountModel{workload.service_account, workload.labels.object, {}, std::move(pull_secrets), {}};
 }
@@ -48,14 +43,10 @@ void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, Worklo
 // Scratch volumes contain only logs, heap dumps and copies of files from an image. Ephemeral ZooKeeper data and the user's volumes are not
 // among them.
 void list_disposable_volumes(Model& model) {
-  const auto list = [](WorkloadModel& workload) {
+  for_each_workload(model, [](Component /*component*/, WorkloadModel& workload) {
     for (const ScratchModel& scratch : workload.scratch) workload.disposable_volumes.push_back(scratch.volume);
-  };
-  for (ZookeeperModel& zookeeper : model.zookeeper) list(zookeeper.workload);
-  for (BookieModel& bookies : model.bookkeeper) list(bookies.workload);
+  });
   for (PravegaModel& pravega : model.pravega) {
-    list(pravega.segment_store.workload);
-    list(pravega.controller.workload);
     if (pravega.controller.plugins) pravega.controller.workload.disposable_volumes.push_back(pravega.controller.plugins->volume);
   }
 }

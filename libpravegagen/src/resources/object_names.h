@@ -1,7 +1,6 @@
 // Every object name there is. Nothing else in the library puts a name together.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -78,7 +77,6 @@ inline constexpr std::string_view kControllerContainer = "pravega-controller";
 inline constexpr std::string_view kSegmentStoreContainer = "pravega-segmentstore";
 inline constexpr std::string_view kBookieContainer = "bookie";
 inline constexpr std::string_view kZookeeperContainer = "zookeeper";
-inline constexpr std::array kServerContainers = {kControllerContainer, kSegmentStoreContainer, kBookieContainer, kZookeeperContainer};
 
 // The volume of segment stores that long-term storage in a file system is on.
 inline constexpr std::string_view kStorageVolume = "tier2";

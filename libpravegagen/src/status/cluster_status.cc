@@ -329,7 +329,7 @@ class Judge {
         if (!object->pod || object->pod->is_going || object->component != one.component) continue;
         const std::string_view version = version_of_pod(*object);
         if (upgrading.holds || version.empty() || version == wanted) continue;
-        upgrading = {"Upgrading", true, std::string(upgrade_reason(one.component)), std::to_string(one.updated)};
+        upgrading = {"Upgrading", true, std::string(row_of(one.component).upgrade_reason), std::to_string(one.updated)};
         out_.current_version = version;
         out_.target_version = wanted;
       }
@@ -344,15 +344,6 @@ class Judge {
     const bool is_held_back = upgrading.holds && out_.cluster.kind == "ZookeeperCluster";
     const bool all = !is_held_back && !out_.components.empty() && sum(&ComponentStatus::ready) == sum(&ComponentStatus::wanted);
     out_.own_conditions = {{"PodsReady", all, {}, {}}, std::move(upgrading), std::move(error)};
-  }
-
-  static std::string_view upgrade_reason(Component component) {
-    switch (component) {
-      case Component::zookeeper: return "Updating Zookeeper";
-      case Component::bookie: return "Updating Bookkeeper";
-      case Component::segment_store: return "Updating Segmentstore";
-      default: return "Updating Controller";
-    }
   }
 
   // What makes the operators give up: util.IsPodFaulty of pravega-operator, of a pod with the new version.

@@ -12,13 +12,8 @@ namespace {
 constexpr std::size_t kMostFindings = 20;  // of one weight, in a paragraph
 
 std::string_view title_of(Component component) {
-  switch (component) {
-    case Component::zookeeper: return "ZooKeeper";
-    case Component::bookie: return "bookies";
-    case Component::segment_store: return "segment stores";
-    case Component::controller: return "controllers";
-    default: return "pods";
-  }
+  if (component == Component::zookeeper) return "ZooKeeper";
+  return row_of(component).has_pods() ? row_of(component).title : "pods";
 }
 
 std::string state_text(const ClusterStatus& cluster) {

@@ -10,7 +10,7 @@
 #include "operations/live_fields.h"
 #include "operations/operation.h"
 #include "program/documents.h"
-#include "resources/object_names.h"
+#include "resources/component.h"
 #include "status/server_report.h"
 #include "text/trim.h"
 #include "value/quantity.h"
@@ -69,7 +69,7 @@ std::string version_of(const Value& pod) {
   for_each_item(pod, "spec.containers", [&](const Value& container) {
     const std::string tag = tag_of(container.text_at("image"));
     if (first.empty()) first = tag;
-    if (std::count(names::kServerContainers.begin(), names::kServerContainers.end(), container.text_at("name")) > 0) server = tag;
+    if (is_server_container(container.text_at("name"))) server = tag;
   });
   return server.empty() ? first : server;
 }
@@ -82,14 +82,11 @@ struct Part {
 };
 
 Part part_by_labels(const Value& labels) {
-  if (const std::string_view name = labels.text_at("pravega_cluster"); !name.empty()) {
-    const std::string_view component = labels.text_at("component");
-    if (component == "pravega-controller") return {"PravegaCluster", name, Component::controller};
-    if (component == "pravega-segmentstore") return {"PravegaCluster", name, Component::segment_store};
-    return {"PravegaCluster", name, std::nullopt};
-  }
-  if (const std::string_view name = labels.text_at("bookkeeper_cluster"); !name.empty()) {
-    return {"BookkeeperCluster", name, Component::bookie};
+  for (const auto& [kind, key] : {std::pair("PravegaCluster", "pravega_cluster"), {"BookkeeperCluster", "bookkeeper_cluster"}}) {
+    const std::string_view name = labels.text_at(key);
+    if (name.empty()) continue;
+    const ComponentRow* row = labeled_component(kind, labels.text_at("component"));
+    return {kind, name, row == nullptr ? std::nullopt : std::optional(row->component)};
   }
   if (labels.text_at("kind") == "ZookeeperMember") return {"ZookeeperCluster", labels.text_at("app"), Component::zookeeper};
   if (labels.text_at("app.kubernetes.io/managed-by") != "pravegagen") return {};

@@ -9,6 +9,7 @@
 #include "health/segment_store_log.h"
 #include "model/scripts.h"
 #include "operations/live_fields.h"
+#include "resources/component.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
 
@@ -173,7 +174,7 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
 
 Value last_server_exit(const Value& pod) {
   for (const Value& container : items(at(pod, {"status", "containerStatuses"}))) {
-    if (std::ranges::count(names::kServerContainers, container.text_at("name")) == 0) continue;
+    if (!is_server_container(container.text_at("name"))) continue;
     return at(container, {at(container, {"state", "terminated"}).is_null() ? "lastState" : "state", "terminated"});
   }
   return {};

@@ -13,12 +13,8 @@ namespace {
 // Returns the component in the form of role_name(), or a text that matches no part.
 std::string_view component_of_object(const ComparedObject& object, std::string_view resource_kind) {
   if (object.node != nullptr) return component_text(object.node->component);
-  if (resource_kind == "ZookeeperCluster") return role_name(Role::zookeeper);
-  if (resource_kind == "BookkeeperCluster") return role_name(Role::bookie);
-  const Value* labels = member_at(object.tree, "metadata.labels");
-  const std::string_view label = labels == nullptr ? std::string_view() : labels->text_at("component");
-  if (label == "pravega-controller") return role_name(Role::controller);
-  return label == "pravega-segmentstore" ? role_name(Role::segment_store) : std::string_view();
+  const ComponentRow* row = labeled_component(resource_kind, at(object.tree, {"metadata", "labels"}).text_at("component"));
+  return row == nullptr ? std::string_view() : row->key;
 }
 
 std::string part_key(std::string_view component, std::string_view namespace_, std::string_view name) {
