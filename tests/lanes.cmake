@@ -113,6 +113,7 @@ lane_test(pod-security NEEDS go COMMAND ${python} tests/differential/pod-securit
 lane_test(zoo-cfg NEEDS servers COMMAND ${python} tests/differential/zoo-cfg/run.py ${tool})
 lane_test(start-scripts NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/start_scripts.py ${tool})
 lane_test(server-parity NEEDS servers LOCKS maven servers-3 COMMAND ${servers} bookie zookeeper pravega-0.13.0 --count 1500)
+lane_test(azure-growth NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/azure_growth.py ${tool})
 lane_test(handover-current NEEDS servers LOCKS maven COMMAND sh -c "\"$@\" | cmp - libpravegagen/src/model/handover_jar.inc" sh
   ${python} scripts/generate/handover)
 lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)

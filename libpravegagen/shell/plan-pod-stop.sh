@@ -80,6 +80,30 @@ ask() {
   return 1
 }
 
+# Usage: snapshots_saved SET. It mirrors check_snapshots in src/execution/pod_stop.cc, and keeps the results of read_pods.
+snapshots_saved() {
+  local i count deleted uids revisions states phases stuck problem='' is_unavailable=''
+  read_fields '{.spec.replicas},{.metadata.deletionTimestamp}' "statefulset/$1"
+  IFS=, read -r count deleted <<<"$fields"
+  [[ $count && -z $deleted ]] || return 0
+  read_pods "$1" "$count"
+  for ((i = 0; i < count; i++)); do
+    [[ ${phases[i]} == Running && ${states[i]} != terminating && ${stuck[i]} != lost ]] || continue
+    if ask logs "$1-$i" -c pravega-segmentstore --since=660s; then
+      awk '{ id = $0; sub(/.*(SystemJournal\[| Container )/, "", id); sub(/[^0-9].*/, "", id) }
+        /SystemJournal\[[0-9]+\] Error while creating snapshot/ { failed[id] }
+        /SystemJournal\[[0-9]+\] Snapshot info saved| Container [0-9]+ has been unregistered/ { delete failed[id] }
+        END { for (id in failed) exit 1 }' <<<"$fields" || problem="The snapshots of $1-$i fail"
+    elif [ -n "$is_unavailable" ]; then
+      return 0
+    elif [ -z "${stuck[i]}" ]; then
+      problem="Cannot read the log of $1-$i to check its snapshots"
+    fi
+  done
+  [ -z "$problem" ] ||
+    not_yet "$problem, so its segment containers might never start again. If you accept losing them, plan again with --accept PVG1925=StatefulSet/$1"
+}
+
 # Usage: require_finished SET SELECTOR. It mirrors check_finished in src/plan/teardown_checks.cc.
 require_finished() {
   local cause is_unavailable=''

@@ -52,14 +52,20 @@ void check_storage_limits(const CheckedServer& server, std::span<const ActivePro
     }
   }
   if (config.storage.type != "AZURE") return;
-  if (appends) {
-    require_value(server, properties, limits::kAppends, "false",
-                  stalls("with appends, the blob of a quiet segment reaches Azure's limit of 50,000 blocks after about 17 days"));
+  if (!appends) {
+    require_value(server, properties, limits::kAppends, "true",
+                  "without appends, Pravega's snapshot grows with each flush and can exceed Azure's block size after about 40 days; the "
+                  "segment container then cannot start again");
   }
-  for (const std::string_view key : {std::string_view("writer.flush.size.bytes.max"), limits::kIndexChunkSize}) {
-    if (config.amount(key) <= limits::kAzureBlockBytes) continue;
-    require_value(server, properties, key, std::to_string(limits::kAzureBlockBytes),
-                  stalls(concat({"Azure rejects a block above 4 MiB, which ", key, " permits"})));
+  for (const limits::ChunkSize& size : limits::kAzureChunkSizes) {
+    if (config.amount(size.key) <= static_cast<double>(size.bytes)) continue;
+    require_value(server, properties, size.key, std::to_string(size.bytes),
+                  stalls(concat({size.key, " lets a blob exceed Azure's limit of 50,000 blocks, after 17 days at the earliest"})));
+  }
+  // Existing segments keep their larger chunks.
+  if (constexpr std::string_view kFlushSize = "writer.flush.size.bytes.max"; config.amount(kFlushSize) > limits::kAzureBlockBytes) {
+    require_value(server, properties, kFlushSize, std::to_string(limits::kAzureBlockBytes),
+                  stalls(concat({"Azure rejects a block above 4 MiB, which ", kFlushSize, " permits"})));
   }
 }
 

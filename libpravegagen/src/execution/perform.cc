@@ -203,6 +203,7 @@ class ActionRun {
   Outcome guarded(Outcome intended) {
     Outcome unmet = is_foreign(object_) ? foreign_object(target_) : check_preconditions(action_, object_, cluster_, policy_);
     if (is_met(unmet)) unmet = check_claims(action_, object_, cluster_);
+    if (is_met(unmet)) unmet = check_snapshots(action_, cluster_);
     if (is_met(unmet)) unmet = check_servers(action_, cluster_, policy_);
     return is_met(unmet) ? std::move(intended) : std::move(unmet);
   }

@@ -6,6 +6,7 @@
 
 #include "execution/conditions.h"
 #include "execution/writes.h"
+#include "health/segment_store_log.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "resources/component.h"
@@ -85,6 +86,7 @@ Outcome check_needed_servers(const Action& action, Cluster& cluster, const Polic
 Outcome delete_unless_last_copy(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster) {
   if (Outcome unmet = check_claims(action, pod, cluster); !is_met(unmet)) return unmet;
   if (Outcome unmet = check_copies(action, pod, pods); !is_met(unmet)) return unmet;
+  if (Outcome unmet = check_snapshots(action, cluster); !is_met(unmet)) return unmet;
   return {.verdict = Verdict::write, .writes = {deletion(pod)}, .repeats = true};
 }
 
@@ -114,6 +116,26 @@ Outcome check_claims(const Action& action, const Value& object, Cluster& cluster
                                        " would destroy its data (", code_text(Code::terminating_claims), ")"})};
   }
   return {};
+}
+
+// A pod that cannot start has no segment container to lose, and it can lack a log.
+Outcome check_snapshots(const Action& action, Cluster& cluster) {
+  const Value set = action.preconditions.needs_snapshots ? cluster.find(action.object) : Value();
+  if (set.is_null() || is_being_deleted(set)) return {};
+  std::string problem;
+  for (const Value& pod : cluster.pods(action.object, desired_replicas(set))) {
+    if (at(pod, "status").text_at("phase") != "Running" || is_being_deleted(pod) || is_on_lost_node(pod)) continue;
+    const health::Reply log = cluster.query(action.object.namespace_, health::log_history_query(pod_name(pod)));
+    if (log.is_unavailable) return {};
+    if (log.is_pending || (!log.error.empty() && !is_stuck(pod))) {
+      problem = concat({"Cannot read the log of ", pod_name(pod), " to check its snapshots"});
+    } else if (!health::failed_snapshots(log.output).empty()) {
+      problem = concat({"The snapshots of ", pod_name(pod), " fail"});
+    }
+  }
+  if (problem.empty()) return {};
+  return {Verdict::wait, concat({problem, ", so its segment containers might never start again. If you accept losing them, accept ",
+                                 accept_key(Code::failed_snapshots, action.object.title())})};
 }
 
 Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster, const Policy& policy) {

@@ -13,6 +13,9 @@ namespace pvg::execution {
 // Fails if stopping this pod, or the pods of this workload, would complete the deletion of a PVC.
 [[nodiscard]] Outcome check_claims(const Action& action, const Value& object, Cluster& cluster);
 
+// Checks Preconditions::needs_snapshots.
+[[nodiscard]] Outcome check_snapshots(const Action& action, Cluster& cluster);
+
 // Deletes one of the pods of the action's StatefulSet, unless that destroys data or the server could not start again.
 [[nodiscard]] Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster,
                                const Policy& policy);

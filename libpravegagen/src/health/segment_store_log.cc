@@ -19,10 +19,13 @@ constexpr std::string_view kContainerReport = "Container Changes: ";
 // A segment store without containers logs only this at first.
 constexpr std::string_view kStartReport = "ZKSegmentContainerManager";
 constexpr std::string_view kDisabledLog = "DataLogDisabledException";
+constexpr std::string_view kSnapshotError = "] Error while creating snapshot";
+constexpr std::string_view kSnapshotSaved = "] Snapshot info saved";
 
 constexpr auto kRecentPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError});
-constexpr auto kHistoryPhrases = std::to_array<std::string_view>(
-    {kContainerReport, kStartReport, kDisabledLog, "] Recovery FAILED", "] Recovery completed", " has been unregistered"});
+constexpr auto kHistoryPhrases =
+    std::to_array<std::string_view>({kContainerReport, kStartReport, kDisabledLog, "] Recovery FAILED", "] Recovery completed",
+                                     " has been unregistered", kSnapshotError, kSnapshotSaved});
 
 // Returns an empty text if one of the delimiters is missing.
 std::string_view between(std::string_view text, std::string_view before, std::string_view after) {
@@ -90,7 +93,20 @@ Query recent_log_query(std::string pod) { return {std::move(pod), names::kSegmen
 
 Query log_history_query(std::string pod) { return {std::move(pod), names::kSegmentStoreContainer, {}, kHistorySeconds, kHistoryPhrases}; }
 
+// After a failure, SystemJournal tries again with each flush of the container's metadata.
+std::string failed_snapshots(std::string_view history) {
+  std::set<std::string_view> failed;
+  for (const std::string_view line : split(history, '\n')) {
+    failed.insert(between(line, "SystemJournal[", kSnapshotError));
+    failed.erase(between(line, "SystemJournal[", kSnapshotSaved));
+    failed.erase(between(line, " Container ", " has been unregistered"));
+  }
+  failed.erase("");
+  return join({failed.begin(), failed.end()}, ", ");
+}
+
 void read_segment_containers(std::string_view recent, std::string_view history, Server& store) {
+  store.failed_snapshots = failed_snapshots(history);
   read_recent_log(recent, store);
   const bool logs_state = history.find(kContainerReport) != std::string_view::npos || history.find(kStartReport) != std::string_view::npos;
   if (const std::set<std::string_view> offline = offline_containers(history); !offline.empty()) {

@@ -10,8 +10,12 @@ namespace pvg::health {
 
 // The recent lines show the containers that start or fail.
 [[nodiscard]] Query recent_log_query(std::string pod);
-// The history shows the offline containers, and whether the segment store logs its state at all.
+// The history shows the offline containers, the failed snapshots, and whether the segment store logs its state at all.
 [[nodiscard]] Query log_history_query(std::string pod);
+
+// Returns the containers whose latest snapshot has failed, as a list for people. A container writes a snapshot to start, so these might
+// never start again.
+[[nodiscard]] std::string failed_snapshots(std::string_view history);
 
 // Sets the state of a segment store from the results of these two queries.
 void read_segment_containers(std::string_view recent, std::string_view history, Server& store);

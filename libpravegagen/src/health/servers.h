@@ -64,6 +64,7 @@ struct Server {
   bool is_leader = false;
   // The most failed flushes to long-term storage among the segment containers. They never delay a plan, which can be their fix.
   std::int64_t failed_flushes = 0;
+  std::string failed_snapshots = {};  // The segment containers that cannot save their snapshot.
 };
 
 struct Health {

@@ -197,7 +197,7 @@ constexpr DeltaRow kRows[] = {
     {"D46", "StatefulSet|Deployment", "spec/template/spec/affinity/nodeAffinity", "prefers amd64 nodes for the `pravega/*` images",
      "these images are built only for amd64, so they fail on the other nodes of a cluster with both architectures", kApi, "0.1"},
     {"D47", "ConfigMap", "data/JAVA_OPTS",
-     "turns off the joining of chunks for S3 and appends for Azure, and limits the uploads to Google Cloud Storage",
+     "turns off the joining of chunks for S3, and limits the chunk sizes for Azure and the uploads to Google Cloud Storage",
      "S3 rejects the copy that joins small transactions, an Azure blob accepts at most 50,000 appends, and each upload to Google needs 30 "
      "MiB of heap",
      kProcesses, "0.1"},

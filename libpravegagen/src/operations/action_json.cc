@@ -96,6 +96,7 @@ class ActionFields {
     field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run).flag("owned", one.is_owned);
     flag("held", one.is_held).flag("intactClaims", one.keeps_claims).flag("healthyServers", one.asks_servers);
     field("ensembleSize", one.ensemble_size).field("readyCopies", one.ready_copies).nested("neededServers", one.needed_servers);
+    flag("savedSnapshots", one.needs_snapshots);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

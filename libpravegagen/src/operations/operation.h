@@ -173,6 +173,8 @@ struct Preconditions {
   std::vector<NeededServers> needed_servers = {};  // A running pod stops only while these are ready.
   // The data is deleted with the pod, so a pod that has started stops only while this many others are ready. No policy overrides that.
   std::optional<std::int64_t> ready_copies = {};
+  // The write waits while a segment store of this StatefulSet cannot save its snapshots. No policy overrides that.
+  bool needs_snapshots = false;
 };
 
 struct Action {

@@ -49,6 +49,7 @@ class PodChecks {
     if (workload == nullptr) return;
     if (is_ensemble(*workload) && removes_pods(action) && !required.ready_pods.empty()) required.asks_servers = true;
     const Stops stops = pods_stopped_by(action, *workload, is_rollback);
+    if (stops != Stops::nothing || changes_count(action)) protect_segment_containers(*workload, action);
     if (stops == Stops::nothing) return;
     protect_deleted_claims(*workload, action, is_rollback);
     if (stops == Stops::last_pods) return;  // They can be the last users of a shared PVC, but they have no data of their own.
@@ -160,6 +161,18 @@ class PodChecks {
           is_replicated ? "make a quorum of the members ready first" : "copy the data that you need out of the pods first");
   }
 
+  // Segment containers also move when another segment store starts or stops. Only Azure has a limit that a snapshot can exceed.
+  void protect_segment_containers(const ComparedObject& workload, Action& action) {
+    const ComparedObject* running = before_.find(workload);
+    const Value* container = running == nullptr || action.object.kind != "StatefulSet" ? nullptr : server_container(*running);
+    if (container == nullptr || container->text_at("name") != names::kSegmentStoreContainer) return;
+    if (running_config(*running).storage.type != "AZURE") return;
+    action.preconditions.needs_snapshots = !is_accepted(Code::failed_snapshots, workload);
+    // Only the executor reads the logs. This blocker exists so that the plan records the acknowledgment.
+    if (!action.preconditions.needs_snapshots)
+      block(Code::failed_snapshots, workload, "this plan moves segment containers even if they cannot start again", {});
+  }
+
   [[nodiscard]] bool has_volumes() const {
     return std::ranges::any_of(input_.before, [](const ComparedObject& one) { return is_data(one) || !claim_templates(one).empty(); });
   }
@@ -214,6 +227,11 @@ class PodChecks {
       stage.disrupt(concat({"A ledger needs ", std::to_string(*size),
                             " writable bookies, and there is no spare one, so writes pause while each bookie restarts."}));
     }
+  }
+
+  static bool changes_count(const Action& action) {
+    const std::vector<std::int64_t>& counts = action.preconditions.replicas;
+    return action.is<op::Scale>() || (action.is<op::Change>() && !counts.empty() && counts.back() != counts.front());
   }
 
   static bool removes_pods(const Action& action) {

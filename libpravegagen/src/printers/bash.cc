@@ -88,6 +88,7 @@ class ActionText {
     }
     if (required.keeps_claims) checks.push_back(call("claims_intact") + " \"pod/$1\"");
     if (required.ready_copies) checks.push_back(call("has_copies") + " \"$1\" " + std::to_string(*required.ready_copies));
+    if (required.needs_snapshots) checks.push_back(call("snapshots_saved", {object_.name}));
     command_ += concat({"may_stop() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});
   }
 
@@ -125,6 +126,7 @@ class ActionText {
     // delete_selected sets the variable `name`.
     if (required.keeps_claims && !checks_each_pod)
       checks.push_back(call("claims_intact") + (object_.name.empty() ? " \"$name\"" : quoted_words({name_})));
+    if (required.needs_snapshots && !checks_each_pod) checks.push_back(call("snapshots_saved", {object_.name}));
     if (required.asks_servers && !checks_each_pod)
       checks.push_back(call("servers_serve", {object_.kind == "Pod" ? object_.name : ""}) + required_sets());
     command_ = concat({"preconditions() { ", checks.empty() ? ":" : join(checks, " && "), "; }\n"});

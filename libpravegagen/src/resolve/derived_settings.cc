@@ -141,8 +141,7 @@ void add_storage_settings(const LongTermStorage& storage, const PravegaLinks& li
     if (limits::joins_by_multipart_copy(type, appends)) offered.offer(limits::kDefragmentation, "false");
     if (std::string_view(type) == "GCP") offered.offer(limits::kThreads, std::to_string(limits::gcs_threads(heap)));
     if (std::string_view(type) != "AZURE") continue;
-    offered.offer(limits::kAppends, "false");
-    offered.offer(limits::kIndexChunkSize, std::to_string(limits::kAzureBlockBytes));
+    for (const limits::ChunkSize& size : limits::kAzureChunkSizes) offered.offer(size.key, std::to_string(size.bytes));
   }
 }
 

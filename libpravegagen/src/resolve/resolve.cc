@@ -33,7 +33,8 @@ void add_named_account(const ZookeeperPodPolicy& pod, const Model& model, Worklo
   if (workload.makes_account || workload.service_account == "default" || !pod.create_service_account.value_or(true)) return;
   bool exists = false;
   for_each_workload(model, [&](Component /*component*/, const WorkloadModel& other) {
-    exists = exists || (other.makes_account && other.service_account == workload.service_account && other.namespace_ == workload.namespace_);
+    exists =
+        exists || (other.makes_account && other.service_account == workload.service_account && other.namespace_ == workload.namespace_);
   });
   if (exists) return;
   Value pull_secrets = detail::pass_through(pod.image_pull_secrets, "[]LocalObjectReference", PassThroughAge::zookeeper_operator);

@@ -44,18 +44,20 @@ struct ComponentRow {
 };
 
 // Plans create and change the components in this order.
+// clang-format off
 inline constexpr auto kComponents = std::to_array<ComponentRow>({
     {Component::long_term_storage, "PravegaCluster", "longTermStorage", "long-term storage", "", "", "", "", 5, {}},
-    {Component::zookeeper, "ZookeeperCluster", "zookeeper", "ZooKeeper members", "zookeeper", names::kZookeeperContainer, "",
-     "Updating Zookeeper", 2, {}},
-    {Component::bookie, "BookkeeperCluster", "bookie", "bookies", "bookie", names::kBookieContainer, "bookie", "Updating Bookkeeper", 3,
-     {Component::zookeeper}},
-    {Component::segment_store, "PravegaCluster", "segmentStore", "segment stores", "segment-store", names::kSegmentStoreContainer,
-     "pravega-segmentstore", "Updating Segmentstore", 4, {Component::zookeeper, Component::bookie}},
-    {Component::controller, "PravegaCluster", "controller", "controllers", "controller", names::kControllerContainer, "pravega-controller",
-     "Updating Controller", 5, {Component::zookeeper, Component::bookie}},
+    {Component::zookeeper, "ZookeeperCluster", "zookeeper", "ZooKeeper members", "zookeeper",
+     names::kZookeeperContainer, "", "Updating Zookeeper", 2, {}},
+    {Component::bookie, "BookkeeperCluster", "bookie", "bookies", "bookie",
+     names::kBookieContainer, "bookie", "Updating Bookkeeper", 3, {Component::zookeeper}},
+    {Component::segment_store, "PravegaCluster", "segmentStore", "segment stores", "segment-store",
+     names::kSegmentStoreContainer, "pravega-segmentstore", "Updating Segmentstore", 4, {Component::zookeeper, Component::bookie}},
+    {Component::controller, "PravegaCluster", "controller", "controllers", "controller",
+     names::kControllerContainer, "pravega-controller", "Updating Controller", 5, {Component::zookeeper, Component::bookie}},
     {Component::pravega, "PravegaCluster", "pravega", "monitoring objects", "", "", "", "", 5, {}},
 });
+// clang-format on
 static_assert(kComponents.size() == static_cast<std::size_t>(Component::pravega) + 1, "Each component needs a row.");
 
 [[nodiscard]] constexpr const ComponentRow& row_of(Component component) {
@@ -63,14 +65,18 @@ static_assert(kComponents.size() == static_cast<std::size_t>(Component::pravega)
 }
 
 // Returns the first row with this value in a column, or nullptr. An empty value matches no row.
-[[nodiscard]] constexpr const ComponentRow* find_component(std::string_view ComponentRow::*column, std::string_view value) {
-  const auto* found = std::ranges::find(kComponents, value, column);
-  return value.empty() || found == kComponents.end() ? nullptr : found;
+[[nodiscard]] constexpr const ComponentRow* find_component(std::string_view ComponentRow::* column, std::string_view value) {
+  for (const ComponentRow& row : kComponents) {
+    if (!value.empty() && row.*column == value) return &row;
+  }
+  return nullptr;
 }
 
 [[nodiscard]] constexpr std::string_view component_text(Component component) { return row_of(component).key; }
 
-[[nodiscard]] constexpr bool is_server_container(std::string_view name) { return find_component(&ComponentRow::container, name) != nullptr; }
+[[nodiscard]] constexpr bool is_server_container(std::string_view name) {
+  return find_component(&ComponentRow::container, name) != nullptr;
+}
 
 // Returns the component of a pod or workload from its owner's kind and its label `component`, or nullptr.
 [[nodiscard]] constexpr const ComponentRow* labeled_component(std::string_view owner_kind, std::string_view label) {

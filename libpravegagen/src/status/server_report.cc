@@ -136,6 +136,15 @@ void observe_failed_flushes(std::int64_t count, ObservedObject& pod) {
                                   " seconds: ", std::to_string(count), kStorageConsequence, "; the pod's log shows the cause"})});
 }
 
+void observe_failed_snapshots(std::string_view containers, ObservedObject& pod) {
+  if (containers.empty()) return;
+  add_cause({Weight::blocks, "SnapshotsFail",
+             concat({"segment containers cannot save their snapshots (", containers,
+                     "), so they might never start again; do not restart or scale the segment stores, and see \"Snapshots fail\" in the "
+                     "manual"})},
+            pod);
+}
+
 void observe_server_report(const Value& report, ObservedObject& pod) {
   if (const std::string_view error = report.text_at("error"); !error.empty() && pod.pod && pod.pod->is_ready) {
     const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
@@ -153,8 +162,10 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
     read_segment_containers(log, log, store);
     observe_state(state_text(store.state), store.detail, pod);
     observe_failed_flushes(store.failed_flushes, pod);
+    observe_failed_snapshots(store.failed_snapshots, pod);
   }
   observe_failed_flushes(integer_at(report, {"failedFlushes"}), pod);
+  observe_failed_snapshots(report.text_at("failedSnapshots"), pod);
   const std::string_view settings = report.text_at("settings");
   // The pod has answered another command, so its node is reachable.
   if (at(report, "diskTimeout") == Value(true) && !settings.empty()) {
@@ -220,6 +231,7 @@ Value::List health_documents(const ClusterName& cluster, const health::Health& h
       report.set("detail", server.detail);
       if (server.is_leader) report.set("leader", true);
       if (server.failed_flushes > 0) report.set("failedFlushes", server.failed_flushes);
+      if (!server.failed_snapshots.empty()) report.set("failedSnapshots", server.failed_snapshots);
     } else if (component == Component::segment_store) {
       add("ServerHealth", server.pod).set("error", server.detail);
     } else if (component == Component::zookeeper && out.empty()) {

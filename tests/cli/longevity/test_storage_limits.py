@@ -7,7 +7,8 @@ from deployment import BK, BOOKIES, CONFIG, CONTROLLERS, INPUT, PV, STORES, ZK, 
 STORAGE = f"{PV}.longtermStorage"
 TYPE = "pravegaservice.storage.impl.name"
 NEEDED = {"S3": {"-Dstorage.defrag.inline.enable=false"},
-          "AZURE": {"-Dstorage.appends.enable=false", "-Dattributeindex.attributeSegment.rolling.size.bytes=4194304"},
+          "AZURE": {"-Dwriter.rollover.size.bytes.max=4194304", "-Dstorage.metadata.rollover.size.bytes.max=4194304",
+                    "-Dattributeindex.attributeSegment.rolling.size.bytes=2097152"},
           "GCP": {"-Dpravegaservice.threadPool.storage.size=16"}, "HDFS": set()}
 FIELDS = {"S3": {"s3": {"bucket": "streams", "region": "eu-central-1", "credentialsSecret": "keys"}},
           "AZURE": {"azure": {"container": "streams", "endpoint": "https://account.blob.core.windows.net", "credentialsSecret": "keys"}},
@@ -63,11 +64,22 @@ def test_operator_mode_only_warns(name, route):
     ("S3", {"storage.defrag.inline.enable": "true", "storage.concat.size.bytes.min": "5242880", "storage.appends.enable": "false"}, 1),
     ("GCP", {"pravegaservice.threadPool.storage.size": "32"}, 0),
     ("GCP", {"pravegaservice.threadPool.storage.size": "33"}, 1),
-    ("AZURE", {"storage.appends.enable": "true"}, 1),
+    ("AZURE", {"storage.appends.enable": "true"}, 0),
+    ("AZURE", {"storage.appends.enable": "false"}, 1),
+    ("AZURE", {"writer.maxRolloverSizeBytes": "4194305"}, 1),
+    ("AZURE", {"attributeindex.attributeSegment.rolling.size.bytes": "4194304"}, 1),
     ("AZURE", {"writer.flush.size.bytes.max": "4194304"}, 0),
     ("AZURE", {"writer.maxFlushSizeBytes": "4194305"}, 1)])
 def test_option_takes_precedence_and_is_checked(name, options, count):
     assert warnings({STORAGE: FIELDS[name], f"{PV}.options": options}) == [f'spec.pravega.options["{next(iter(options))}"]'] * count
+
+
+def test_plan_names_the_restarts_that_existing_azure_segments_need(tmp_path):
+    azure = {STORAGE: FIELDS["AZURE"]}
+    previous = {f"{PV}.options": {"storage.appends.enable": "false", "writer.rollover.size.bytes.max": "134217728"}}
+    (tmp_path / "live.json").write_text(run({**azure, **previous}, "render", "-o", "list").stdout)
+    plan = run(azure, "plan", "--live", tmp_path / "live.json")
+    assert "at least every 14 days" in " ".join(plan.stdout.split()), plan
 
 
 @pytest.mark.parametrize("appends", ["true", "false"])

@@ -17,9 +17,9 @@ from pages import ROOT
 BOOKIE, STORE = "bookkeeper-bookie-0", "pravega-pravega-segment-store-0"
 
 
-def released_command(owner: Owner) -> str:
-    """Returns the command of commit 06c057b4, whose manifests keep BookKeeper's default file sizes and start on any storage."""
-    owner.typist.types(f"git -C {shlex.quote(str(ROOT))} archive --prefix=released/ 06c057b4 package.json bindings go | tar -x\n")
+def released_command(owner: Owner, commit: str = "06c057b4") -> str:
+    """Returns the command of a released commit. The manifests of 06c057b4 keep BookKeeper's default file sizes and start on any storage."""
+    owner.typist.types(f"git -C {shlex.quote(str(ROOT))} archive --prefix=released/ {commit} package.json bindings go | tar -x\n")
     return "node released/bindings/js/cli.js"
 
 

@@ -16,7 +16,7 @@ from cluster import Cluster, Failed, timed, wait_until
 from health import options
 from load import Client, volume_sizes
 from moves import PV, Owner
-from released_build import released_build
+from recovery import released_command
 from repairs import require
 
 BOOKIE, STORE = "bookkeeper-bookie-0", "pravega-pravega-segment-store-0"
@@ -27,7 +27,6 @@ IDLE_MIB = 64
 SETTINGS = {**volume_sizes(ledger="512Mi"),
             **options({"autoScale.cooldown.time.seconds": 1, "autoScale.mute.time.seconds": 1, "controller.retention.frequency.minutes": 1})}
 LIST_LEDGERS = r"exec 3<>/dev/tcp/localhost/8080; printf 'GET /api/v1/ledger/list HTTP/1.0\r\n\r\n' >&3; sed '1,/^\r$/d' <&3"
-APPENDING_RELEASE = "51a3a2b1"  # Its segment stores append blocks to Azure blobs.
 STARTING = threading.Lock()
 
 
@@ -48,10 +47,10 @@ class Site(Owner):
     def timed(self, what: str) -> contextlib.AbstractContextManager[None]:
         return timed(f"{self.name}: {what}")
 
-    def install(self, prepare: Callable[[gallery.Surroundings], object], settings: dict[str, object], is_released: bool = False) -> None:
+    def install(self, prepare: Callable[[gallery.Surroundings], object], settings: dict[str, object], release: str = "") -> None:
         self.settings.update(settings)
         with STARTING:
-            program = str(released_build(APPENDING_RELEASE) / "cmd/pravegagen/pravegagen") if is_released else "pravegagen"
+            program = released_command(self, release) if release else "pravegagen"
             prepare(self.around)
             output = self.typist.types(f"{self.command('render').replace('pravegagen', program, 1)} 2>log | kubectl apply --server-side -f -\ncat log\n")
             require("PVG1601" not in output, f"an option is unknown:\n{output}")
@@ -143,7 +142,7 @@ def nfs(site: Site) -> None:
 def s3(site: Site) -> None:
     """The manifests of the released commit stop at the second transaction of a segment."""
     site.install(gallery.amazon, {STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3",
-                                                   "endpoint": f"http://{site.around.address}"}}}, is_released=True)
+                                                   "endpoint": f"http://{site.around.address}"}}}, release="51a3a2b1")
     site.write("released", "transactions")
     site.await_stall()
     require("smaller than the minimum allowed" in site.stack.log(STORE, "--tail=500"), "the storage fails for another reason")
@@ -160,22 +159,31 @@ def block_counts(site: Site) -> dict[str, int]:
     return {blob["name"]: len(blob.get("committedBlocksInOrder") or ()) for blob in blobs}
 
 
+def check_log_level(site: Site) -> None:
+    """With the level WARN, only the classes that `status` reads log at INFO."""
+    classes = set(re.findall(r"\] INFO +\S*?(\w+) - ", site.stack.log(STORE)))
+    needed = {"ZKSegmentContainerManager", "ZKSegmentContainerMonitor", "DurableLog", "RecoveryProcessor", "SystemJournal"}
+    require(classes - {"StorageWriter"} == needed, f"these classes log at INFO: {classes}")
+    require("cannot check the segment containers" not in (text := site.status()), text)
+
+
 def azure(site: Site) -> None:
-    """The released commit appends to its blobs. Afterward, no blob gets a second block."""
+    """The released commit writes one block to each blob. Afterward, the segment store appends, and still reads the earlier blobs."""
     site.install(gallery.azure, {STORAGE: {"azure": {"container": "streams", "credentialsSecret": "storage",
                                                      "endpoint": f"http://{site.around.address}/devstoreaccount1"}},
-                                 **options({"azure.container.create": "true"})}, is_released=True)
+                                 **options({"azure.container.create": "true"})}, release="7c1c3eb2")
     site.write("released", "transactions")
-    wait_until("a blob has several blocks", 90, lambda: "" if max(block_counts(site).values()) > 10 else "not yet")
-    site.update()
+    wait_until("the transactions are flushed", 90, lambda: "" if any("released/" in name for name in block_counts(site)) else "not yet")
     before = block_counts(site)
+    require(max(before.values()) == 1, f"the released commit has appended to a blob: {before}")
+    site.settings.update(options({"log.level": "WARN"}))
+    site.update()
     site.write("application", *STEPS)
     site.verify()
+    check_log_level(site)
     after = block_counts(site)
-    grown = {name: count for name, count in after.items() if count > before.get(name, 1)}
-    require(not grown, f"these blobs have received another block: {grown}")
-    print(f"      azure: at most {max(before.values())} blocks in a blob of {APPENDING_RELEASE}, and one in each of "
-          f"{len(after.keys() - before.keys())} later blobs", flush=True)
+    require(max(after.values()) > 1, "no blob has received a second block")
+    print(f"      azure: {len(before)} blobs before the update, and {len(after)} afterward with at most {max(after.values())} blocks", flush=True)
 
 
 def gcs(site: Site) -> None:
