@@ -21,6 +21,19 @@ std::optional<effective::ServerConfig> configuration_of(const ComparedObject& wo
   });
 }
 
+constexpr std::string_view kSigningKey = "autoScale.security.auth.token.signingKey.basis";
+
+// A segment store accepts only one key, and Pravega's client does not retry a rejected token. Another Secret can have the same key.
+ClientEffect signing_key_effect(const effective::ServerConfig& was, const effective::ServerConfig& is) {
+  if (is.component != Component::segment_store || !was.authentication || !is.authentication) return {};
+  const effective::Setting old_key = was.property_or_default(kSigningKey);
+  const effective::Setting new_key = is.property_or_default(kSigningKey);
+  if (old_key.known && new_key.known ? old_key.value == new_key.value : old_key.reference == new_key.reference) return {};
+  return {
+      "If the token signing key changes, reads and writes fail until the controllers have restarted too. Then restart all applications.",
+      Risk::disruptive};
+}
+
 // Pravega's servers cannot accept TLS and plain text at the same time, so no order avoids an outage. For authentication, the controllers
 // must issue tokens before the segment stores require them.
 ClientEffect pravega_effect(const effective::ServerConfig& was, const effective::ServerConfig& is) {
@@ -31,7 +44,7 @@ ClientEffect pravega_effect(const effective::ServerConfig& was, const effective:
                 (adds_authentication ? " Clients also need credentials." : ""),
             Risk::disruptive};
   }
-  if (!adds_authentication) return {};
+  if (!adds_authentication) return signing_key_effect(was, is);
   return {
       "From this stage on, clients need credentials. Restart the clients with credentials before the stage that updates the segment "
       "stores.",
@@ -75,6 +88,14 @@ ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_
   if (const std::string note = chunk_size_note(*was, *is); !note.empty()) out.note += (out.note.empty() ? "" : " ") + note;
   out.needs_new_zookeeper = was->zookeeper_tls != is->zookeeper_tls || was->ensemble.written.value != is->ensemble.written.value;
   return out;
+}
+
+std::string_view signing_key_note(const ComparedObject& workload, const ObjectIndex& objects, const LiveState& live) {
+  if (workload.node->component != Component::segment_store) return {};
+  const std::optional<effective::ServerConfig> config = configuration_of(workload, objects, live);
+  if (!config || !config->authentication) return {};
+  return "If the token signing key in the Secret has changed, reads and writes fail until the controllers have restarted too, and all "
+         "applications must then restart.";
 }
 
 }  // namespace pvg

@@ -21,4 +21,7 @@ struct ClientEffect {
 [[nodiscard]] ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_objects, const ComparedObject& after,
                                          const ObjectIndex& new_objects, const LiveState& live);
 
+// Returns a note if a restart of this workload can load a new token signing key, or else an empty text.
+[[nodiscard]] std::string_view signing_key_note(const ComparedObject& workload, const ObjectIndex& objects, const LiveState& live);
+
 }  // namespace pvg

@@ -9,6 +9,7 @@
 #include "compare/workload_change.h"
 #include "operations/steps.h"
 #include "plan/creation.h"
+#include "plan/dependencies.h"
 #include "plan/gates.h"
 #include "plan/references.h"
 #include "plan/workload_steps.h"
@@ -148,8 +149,8 @@ void check_restart(const RolloutInput& input, Diagnostics& diagnostics) {
       problem.message = "cannot restart " + quoted(name) + ", because it is not a component";
       problem.hint = "use " + restart_names();
     } else if (std::ranges::none_of(input.after, is_meant)) {
-      problem.message =
-          "cannot restart " + name + ", because the input contains no " + (name == known->restart_name ? "" : "such ") + std::string(known->owner_kind);
+      problem.message = "cannot restart " + name + ", because the input contains no " + (name == known->restart_name ? "" : "such ") +
+                        std::string(known->owner_kind);
       problem.hint = "add the " + std::string(known->owner_kind) + " to the input, or remove --restart=" + name;
     } else if (input.before.empty()) {
       problem.message = "cannot restart " + name + ", because the plan is for a first installation";
@@ -198,6 +199,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   stage.title = "Restart " + group_title(workload.node->component, *workload.node->origin);
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
+  if (const std::string_view note = signing_key_note(workload, state.after, state.live); !note.empty()) stage.notes.emplace_back(note);
   if (!restart.certificates.empty())
     stage.disrupt("Connections between the servers can fail until all of them have loaded the new certificate.");
   for (const ComparedObject* certificate : restart.certificates) {

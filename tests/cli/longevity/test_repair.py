@@ -73,6 +73,26 @@ class Repair(unittest.TestCase):
             done = self.ask("status")
             self.assertEqual((done.returncode, done.stdout.count("LongTermStorageFails")), expected)
 
+    def test_failed_snapshot_blocks_until_its_container_saves_one_or_moves(self):
+        failed, saved = "SystemJournal[1] Error while creating snapshot", "SystemJournal[{}] Snapshot info saved.SnapshotInfo(snapshotId=2)"
+        for lines, count in (([failed], 1), ([failed, saved.format(11)], 1), ([failed, saved.format(1)], 0), ([saved.format(1), failed], 1),
+                             ([failed, "Stopping Container 1.", STOPPED], 0)):
+            self.report(STORE, log="".join(f"INFO Logger - {line}\n" for line in lines))
+            done = self.ask("status")
+            self.assertEqual((done.returncode, done.stdout.count("SnapshotsFail")), (count, count), lines)
+
+    def test_plan_warns_of_a_new_signing_key(self):
+        def authentication(secret):
+            return {"PravegaCluster.spec.authentication": {"enabled": True, "passwordAuthSecret": "users", "controllerTokenSecret": secret,
+                                                           "segmentStoreTokenSecret": secret}}
+
+        self.assertNotIn("signing key", self.ask("plan", "--restart=segment-store").stdout)
+        self.live = {name: one for name, one in render(authentication("servers")).items() if one["kind"] != "Job"}
+        self.assertIn("signing key", self.ask("plan", "--restart=segment-store", settings=authentication("servers")).stdout)
+        self.assertNotIn("signing key", self.ask("plan", settings={**authentication("servers"), "PravegaCluster.spec.pravega.debugLogging": True}).stdout)
+        (stage,) = (one for one in self.stages(authentication("other")) if "signing key" in json.dumps(one))
+        self.assertEqual((stage["component"], stage["risk"]), ("segmentStore", "disruptive"))
+
     def test_silent_volume_blocks_only_if_its_pod_responds(self):
         for settings, code in (("WAIT_FOR=\n", 1), ("", 0)):
             self.report(STORE, diskTimeout=True, settings=settings)
