@@ -102,8 +102,7 @@ void copy_members_except(const Value& from, std::initializer_list<std::string_vi
 Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels) {
   const Value& server_spec = at(server_template, "spec");
   const Value::List& containers = items(at(server_spec, "containers"));
-  const auto found = std::ranges::find_if(
-      containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
+  const auto found = std::ranges::find_if(containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
   const Value server = found == containers.end() ? Value() : *found;
 
   Value spec = Value::map({{"restartPolicy", "Never"}});

@@ -113,6 +113,13 @@ std::string zookeeper_moved() {
   return concat({"\n", kScript});
 }
 
+std::string zookeeper_new_member() {
+  constexpr std::string_view kScript =
+#include "shell/zookeeper-new-member.sh.inc"
+      ;
+  return std::string(kScript);
+}
+
 std::string zookeeper_ready() {
   constexpr std::string_view kScript =
 #include "shell/zookeeper-ready.sh.inc"

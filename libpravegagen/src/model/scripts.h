@@ -48,6 +48,8 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // The end of ZooKeeper's env.sh, which every script of the image reads: before a start it gives the members that the volume knows the
 // names that they have now. A volume from another namespace has others, and so has one of a start under a name that nobody knew.
 [[nodiscard]] std::string zookeeper_moved();
+// For env.sh of pravega/zookeeper: a member with an empty volume joins the ensemble, or waits for a quorum of all members.
+[[nodiscard]] std::string zookeeper_new_member();
 
 // ZooKeeper's readiness with TLS, for bash.
 [[nodiscard]] std::string zookeeper_ready();

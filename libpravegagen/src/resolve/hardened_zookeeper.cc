@@ -26,7 +26,8 @@ using hardened::App;
 
 constexpr std::string_view kZookeeperComponent = "zookeeper";
 constexpr std::string_view kSizeComponent = "zookeeper-size";
-constexpr std::string_view kHeapVariable = "ZK_SERVER_HEAP";  // MB
+constexpr std::string_view kHeapVariable = "ZK_SERVER_HEAP";                    // MB
+constexpr std::string_view kLogLevel = "${zookeeper.console.threshold:-INFO}";  // The file for Log4j has the same property.
 constexpr std::string_view kLogDirectoryOption = "dataLogDir";
 // Up to 50 s to leave the ensemble, then the server's own stop.
 constexpr std::int64_t kZookeeperGraceSeconds = 60;
@@ -226,7 +227,7 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   hardened::add_processor_count(model.workload, jvm_options);
   if (!is_official_zookeeper(resource.spec) && may_use_logback(value_or_empty(resource.spec.image))) {
     // Some start scripts copy these two files and fail without them. Others do not put them on the class path.
-    model.config.data.set("logback.xml", zookeeper_logback("INFO"));
+    model.config.data.set("logback.xml", zookeeper_logback(kLogLevel));
     model.config.data.set("logback-quiet.xml", zookeeper_logback("ERROR"));
     jvm_options.emplace_back("-Dlogback.configurationFile=/conf/logback.xml");
   }
@@ -239,6 +240,7 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
 void resolve_commands(const ZookeeperResource& resource, std::int32_t client_port, ZookeeperModel& model) {
   if (!is_official_zookeeper(resource.spec)) {
     model.command = {std::string(scripts::kZookeeperStart)};
+    model.config.data.set("env.sh", model.config.data.at("env.sh") + scripts::zookeeper_new_member());
     model.workload.readiness.command = {"sh", "-c", std::string(scripts::kZookeeperReady)};
     model.workload.liveness.command = {"zookeeperLive.sh"};
     return;
@@ -248,7 +250,7 @@ void resolve_commands(const ZookeeperResource& resource, std::int32_t client_por
   model.workload.liveness.command = {"bash", "-c", scripts::official_zookeeper_live(client_port)};
   model.config.data.set("zookeeperStart.sh", scripts::official_zookeeper_start());
   model.config.data.set("ready.sh", scripts::official_zookeeper_ready());
-  model.config.data.set("logback.xml", zookeeper_logback("INFO"));
+  model.config.data.set("logback.xml", zookeeper_logback(kLogLevel));
 }
 
 // ZooKeeper reloads the certificate of its client port from version 3.8.5 on. A tag such as "3.8" may be older than that.

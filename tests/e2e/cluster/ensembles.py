@@ -4,6 +4,7 @@ from __future__ import annotations
 import base64
 import contextlib
 import re
+import time
 from collections.abc import Iterator
 
 import pod_checks as checks
@@ -117,23 +118,45 @@ def official_image(scenario: Scenario) -> None:
     checks.liveness_probes_succeed(scenario)
 
 
-def empty_volume(scenario: Scenario) -> None:
-    """The first member must not start a new, empty ensemble. It uses the official image."""
-    scenario.roll_out(zookeeper={**official_zookeeper(), "replicas": 3})
+def check_one_ensemble(scenario: Scenario) -> None:
+    state = "exec 3<>/dev/tcp/localhost/2181; echo srvr >&3; cat <&3"
+    script = f"{state}; zkCli.sh -waitforconnection get /kept 2>&1 || true"
+    # The pod of pravega/zookeeper is ready before its server has joined, and the DNS server caches a failed lookup for 30 seconds.
+    wait_until("zk-0 serves", 60, lambda: "" if "Mode: " in (answer := scenario.kubectl("exec", "zk-0", "--", "bash", "-c", state)) else answer)
+    answers = [scenario.kubectl("exec", f"zk-{ordinal}", "--", "bash", "-c", script) for ordinal in range(3)]
+    scenario.expect("the ensemble has one leader", sum("Mode: leader" in answer for answer in answers), 1)
+    scenario.check("every member has the znode from the start", [answer[-500:] for answer in answers if "\nvalue" not in answer])
+
+
+def lose_first_volume(scenario: Scenario, image: dict[str, object]) -> None:
+    """The first member must not start a new, empty ensemble. Without the Services, its lookups fail as in a DNS outage."""
+    scenario.roll_out(zookeeper={**image, "replicas": 3})
     scenario.zookeeper("create", "/kept", "value")
-    for others in ("run", "are stopped"):
+    for others in ("run", "cannot be resolved", "are stopped"):
         volume = scenario.cluster.get("-n", scenario.namespace, "pvc", "data-zk-0")["metadata"]["uid"]
         scenario.kubectl("delete", "pvc", "data-zk-0", "--wait=false")
-        if others == "run":
-            scenario.kubectl("delete", "pod", "zk-0")
-        else:
+        if others == "cannot be resolved":
+            scenario.kubectl("delete", "service", "zk-client", "zk-headless")
+        if others == "are stopped":
             scenario.stop("zookeeper")
+        else:
+            scenario.kubectl("delete", "pod", "zk-0")
+        if others == "cannot be resolved":
+            time.sleep(60)  # The script of pravega/zookeeper gives up after 45 seconds.
         scenario.roll_out(f"zk-0 starts with an empty volume while the others {others}")
         if scenario.cluster.get("-n", scenario.namespace, "pvc", "data-zk-0")["metadata"]["uid"] == volume:
             raise Failed("zk-0 still has its previous volume")
         check_members(scenario, 3)
-        check_value(scenario)
+        check_one_ensemble(scenario)
     checks.liveness_probes_succeed(scenario)
+
+
+def empty_volume(scenario: Scenario) -> None:
+    lose_first_volume(scenario, official_zookeeper())
+
+
+def empty_volume_pravega(scenario: Scenario) -> None:
+    lose_first_volume(scenario, {})
 
 
 def image_change(scenario: Scenario) -> None:
@@ -179,5 +202,6 @@ def certificate_reload(scenario: Scenario) -> None:
     restart_member(scenario, "zk-2", 3)  # The new pod trusts only the new CA.
 
 
-SCENARIOS = {function.__name__.replace("_", "-"): function for function in (resizing, official_image, image_change, empty_volume, certificate_reload)}
+SCENARIOS = {function.__name__.replace("_", "-"): function
+             for function in (resizing, official_image, image_change, empty_volume, empty_volume_pravega, certificate_reload)}
 CASES = {"ensembles": (side_by_side(SCENARIOS, at_once=5), 1)}
