@@ -533,6 +533,8 @@ export interface Preconditions {
   healthyServers?: boolean;
   /** Before a writable bookie stops, wait until this many other bookies, or all of them, are writable. */
   ensembleSize?: number;
+  /** Before the write, and before each pod stops, wait while a segment store of the StatefulSet logs that it cannot create a snapshot. This also applies with missing-pods. */
+  savedSnapshots?: boolean;
   /** Before a pod with ephemeral data stops, wait until this many other pods of its StatefulSet are ready. This also applies with missing-pods. */
   readyCopies?: number;
   /** Before a pod that can be serving stops, wait for the servers that it needs to start again. */

@@ -432,6 +432,7 @@ class Preconditions(Record):
     intactClaims: Optional[bool]  #: Stop instead of stopping a pod that has a bound PVC with a deletionTimestamp. For a workload, this applies to all its pods.
     healthyServers: Optional[bool]  #: Before a ready pod stops, wait until the other servers of its component serve and no ledger is under-replicated (day-two.md).
     ensembleSize: Optional[int]  #: Before a writable bookie stops, wait until this many other bookies, or all of them, are writable.
+    savedSnapshots: Optional[bool]  #: Before the write, and before each pod stops, wait while a segment store of the StatefulSet logs that it cannot create a snapshot. This also applies with missing-pods.
     readyCopies: Optional[int]  #: Before a pod with ephemeral data stops, wait until this many other pods of its StatefulSet are ready. This also applies with missing-pods.
     neededServers: Optional[list[NeededServers]]  #: Before a pod that can be serving stops, wait for the servers that it needs to start again.
     unreadyPod: Optional[str]  #: Stop if the pod with this name is ready.

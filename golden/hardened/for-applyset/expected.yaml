@@ -93,7 +93,13 @@ data:
       <logger name="io.pravega.controller.util.Config" level="WARN"/>
       <logger name="io.pravega.controller.server.ControllerServiceStarter" level="WARN"/>
       <logger name="io.pravega.segmentstore.server.host.ServiceStarter" level="WARN"/>
-      <root level="INFO">
+      <logger name="io.pravega.segmentstore.server.host.ZKSegmentContainerManager" level="INFO"/>
+      <logger name="io.pravega.segmentstore.server.host.ZKSegmentContainerMonitor" level="INFO"/>
+      <logger name="io.pravega.segmentstore.server.logs.DurableLog" level="INFO"/>
+      <logger name="io.pravega.segmentstore.server.logs.RecoveryProcessor" level="INFO"/>
+      <logger name="io.pravega.segmentstore.server.writer.StorageWriter" level="INFO"/>
+      <logger name="io.pravega.segmentstore.storage.chunklayer.SystemJournal" level="INFO"/>
+      <root level="${log.level:-INFO}">
         <appender-ref ref="CONSOLE"/>
         <appender-ref ref="METRICS"/>
       </root>

@@ -41,7 +41,9 @@ data:
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
         # By default, a follower gives a new leader 400 ms to open its port. That leader then waits 20 seconds, which ends clients' sessions.
-        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000; do
+        # A member that reaches no other one waits up to a minute between its attempts, and it needs two of them to use a new address.
+        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000 \
+            fastleader.maxNotificationInterval=5000; do
             [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"-Dzookeeper.${option%=*}="* ]] || SERVER_JVMFLAGS="-Dzookeeper.$option $SERVER_JVMFLAGS"
         done
         export JMXLOCALONLY=${JMXLOCALONLY:-true}
@@ -71,6 +73,33 @@ data:
             done
         fi
     fi
+    # With an empty volume, the script of pravega/zookeeper makes the first member an ensemble of its own unless a lookup finds the others.
+    prepare_new_member() {
+        local host id reply i quorum=$((CLUSTER_SIZE / 2 + 1))
+        host=$(hostname -s)
+        id=$((${host##*-} + 1))
+        if grep -qsx "$id" /data/myid && [[ -f /data/conf/zoo.cfg && -f /data/zoo.cfg.dynamic ]]; then return; fi
+        while true; do
+            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo connected && echo srvr >&3 && cat <&3' "$CLIENT_HOST" "$CLIENT_PORT" 2>/dev/null) || true
+            if [[ $reply == *'Mode: '* ]]; then
+                # The image's script joins this ensemble or fails, even if its own lookup would fail.
+                getent() { :; }
+                return
+            fi
+            if ((id == 1)) || [[ $reply && $id -le $quorum ]]; then break; fi
+            echo "Waiting for the ensemble at $CLIENT_HOST"
+            sleep 2
+        done
+        # With all members in its list, this member serves only in a quorum. A running ensemble replaces the list, which has no version.
+        rm -rf /data/conf /data/zoo.cfg.dynamic*
+        for ((i = 1; i <= CLUSTER_SIZE; i++)); do
+            echo "server.$i=$CLUSTER_NAME-$((i - 1)).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant;$CLIENT_PORT"
+        done >/data/zoo.cfg.dynamic
+        echo "$id" >/data/myid
+        mkdir /data/conf
+        cp /conf/zoo.cfg /data/conf
+    }
+    if [[ $0 == *zookeeperStart.sh ]]; then prepare_new_member; fi
   log4j-quiet.properties: |
     log4j.rootLogger=ERROR, CONSOLE
     log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender

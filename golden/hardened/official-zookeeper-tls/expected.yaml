@@ -41,7 +41,9 @@ data:
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
         # By default, a follower gives a new leader 400 ms to open its port. That leader then waits 20 seconds, which ends clients' sessions.
-        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000; do
+        # A member that reaches no other one waits up to a minute between its attempts, and it needs two of them to use a new address.
+        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000 \
+            fastleader.maxNotificationInterval=5000; do
             [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"-Dzookeeper.${option%=*}="* ]] || SERVER_JVMFLAGS="-Dzookeeper.$option $SERVER_JVMFLAGS"
         done
         export JMXLOCALONLY=${JMXLOCALONLY:-true}
@@ -99,7 +101,7 @@ data:
           <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern>
         </encoder>
       </appender>
-      <root level="INFO">
+      <root level="${zookeeper.console.threshold:-INFO}">
         <appender-ref ref="CONSOLE"/>
       </root>
     </configuration>

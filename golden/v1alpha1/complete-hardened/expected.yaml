@@ -159,7 +159,13 @@ data:
       <logger name="io.pravega.controller.util.Config" level="WARN"/>
       <logger name="io.pravega.controller.server.ControllerServiceStarter" level="WARN"/>
       <logger name="io.pravega.segmentstore.server.host.ServiceStarter" level="WARN"/>
-      <root level="DEBUG">
+      <logger name="io.pravega.segmentstore.server.host.ZKSegmentContainerManager" level="DEBUG"/>
+      <logger name="io.pravega.segmentstore.server.host.ZKSegmentContainerMonitor" level="DEBUG"/>
+      <logger name="io.pravega.segmentstore.server.logs.DurableLog" level="DEBUG"/>
+      <logger name="io.pravega.segmentstore.server.logs.RecoveryProcessor" level="DEBUG"/>
+      <logger name="io.pravega.segmentstore.server.writer.StorageWriter" level="DEBUG"/>
+      <logger name="io.pravega.segmentstore.storage.chunklayer.SystemJournal" level="DEBUG"/>
+      <root level="${log.level:-DEBUG}">
         <appender-ref ref="CONSOLE"/>
         <appender-ref ref="METRICS"/>
       </root>

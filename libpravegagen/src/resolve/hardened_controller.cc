@@ -110,8 +110,7 @@ bool may_lack_room(const Platform& platform, const WorkloadModel& workload) {
 
 }  // namespace
 
-ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const ConfigModel& logging,
-                                  const Platform& platform) {
+ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
   ControllerModel model;
@@ -137,7 +136,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   resolve_storage_tls(links, platform, model, options_of_server);
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
   model.config = {workload.name, workload.labels.object, controller_data(resource, plan, jvm, options_of_server)};
-  workload.pod_annotations.set(kChecksumAnnotation, checksum({&model.config.data, &logging.data}));
+  workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
   name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
   model.names_target_ports = true;

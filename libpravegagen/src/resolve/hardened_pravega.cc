@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include "model/checksum.h"
 #include "resources/ports.h"
 
 #include "resolve/pod_parts.h"
@@ -18,7 +19,7 @@ constexpr Timing kLiveness = {0, 15, 5, 4};
 constexpr Timing kReadiness = {0, 10, 5, 3};
 
 // The appender METRICS counts warnings and errors; it writes nothing.
-constexpr std::string_view kLogbackBeforeLevel =
+constexpr std::string_view kLogbackStart =
     "<configuration>\n"
     "  <appender name=\"CONSOLE\" class=\"ch.qos.logback.core.ConsoleAppender\">\n"
     "    <encoder>\n"
@@ -29,14 +30,26 @@ constexpr std::string_view kLogbackBeforeLevel =
     "  <appender name=\"METRICS\" class=\"io.pravega.shared.metrics.MetricsLogAppender\"/>\n"
     "  <logger name=\"io.pravega.controller.util.Config\" level=\"WARN\"/>\n"
     "  <logger name=\"io.pravega.controller.server.ControllerServiceStarter\" level=\"WARN\"/>\n"
-    "  <logger name=\"io.pravega.segmentstore.server.host.ServiceStarter\" level=\"WARN\"/>\n"
-    "  <root level=\"";
+    "  <logger name=\"io.pravega.segmentstore.server.host.ServiceStarter\" level=\"WARN\"/>\n";
 constexpr std::string_view kLogbackAfterLevel =
     "\">\n"
     "    <appender-ref ref=\"CONSOLE\"/>\n"
     "    <appender-ref ref=\"METRICS\"/>\n"
     "  </root>\n"
     "</configuration>\n";
+
+// `status` and plans read the lines of these classes (health/segment_store_log.cc), so log.level does not apply to them.
+constexpr auto kStatusLoggers = std::to_array<std::string_view>(
+    {"server.host.ZKSegmentContainerManager", "server.host.ZKSegmentContainerMonitor", "server.logs.DurableLog",
+     "server.logs.RecoveryProcessor", "server.writer.StorageWriter", "storage.chunklayer.SystemJournal"});
+
+std::string_view default_log_level(const PravegaResource& resource) {
+  return value_or_empty(value_or_empty(resource.spec.pravega).debug_logging) ? "DEBUG" : "INFO";
+}
+
+TextMap logging_data(std::string_view loggers, std::string_view root_level) {
+  return {{kLoggingFile, concat({kLogbackStart, loggers, "  <root level=\"", root_level, kLogbackAfterLevel})}};
+}
 
 // The certificate names the Service, not the loopback address, so it is not verified there.
 std::string ask_health(const HealthServer& server, std::string_view arguments, std::string_view what) {
@@ -47,10 +60,18 @@ std::string ask_health(const HealthServer& server, std::string_view arguments, s
 }  // namespace
 
 ConfigModel logging_config(const PravegaResource& resource, const Platform& platform) {
-  const std::string level = value_or_empty(value_or_empty(resource.spec.pravega).debug_logging) ? "DEBUG" : "INFO";
-  return {names::logging_config(resource.name),
-          instance_labels(App::pravega, "", resource.name, platform),
-          {{kLoggingFile, concat({kLogbackBeforeLevel, level, kLogbackAfterLevel})}}};
+  const std::string_view level = default_log_level(resource);
+  std::string loggers;
+  for (const std::string_view name : kStatusLoggers)
+    loggers += concat({"  <logger name=\"io.pravega.segmentstore.", name, "\" level=\"", level, "\"/>\n"});
+  return {names::logging_config(resource.name), instance_labels(App::pravega, "", resource.name, platform),
+          logging_data(loggers, concat({"${log.level:-", level, "}"}))};
+}
+
+// The checksum omits the parts of the file that only matter with log.level, because that option changes the pod template itself.
+std::string config_checksum(const PravegaResource& resource, const TextMap& variables) {
+  const TextMap logging = logging_data("", default_log_level(resource));
+  return checksum({&variables, &logging});
 }
 
 FilesModel logging_files(const PravegaResource& resource) {
@@ -107,9 +128,8 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
 }  // namespace hardened
 
 PravegaModel harden_pravega(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
-  const ConfigModel logging = hardened::logging_config(resource, platform);
-  return {logging, hardened::inline_secrets(resource, platform), hardened::harden_controller(resource, links, logging, platform),
-          hardened::harden_segment_store(resource, links, logging, platform)};
+  return {hardened::logging_config(resource, platform), hardened::inline_secrets(resource, platform),
+          hardened::harden_controller(resource, links, platform), hardened::harden_segment_store(resource, links, platform)};
 }
 
 }  // namespace pvg

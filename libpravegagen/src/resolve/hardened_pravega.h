@@ -15,13 +15,12 @@ inline constexpr std::string_view kLoggingPath = "/etc/pravega-logging";
 inline constexpr std::string_view kLoggingFile = "logback.xml";
 
 // `logging`: what logging_config() makes, which both servers read.
-[[nodiscard]] ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const ConfigModel& logging,
-                                                const Platform& platform);
-[[nodiscard]] SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const ConfigModel& logging,
-                                                     const Platform& platform);
+[[nodiscard]] ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform);
+[[nodiscard]] SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform);
 
 // logback.xml: to the console only, with the classes that print every setting at WARN.
 [[nodiscard]] ConfigModel logging_config(const PravegaResource& resource, const Platform& platform);
+[[nodiscard]] std::string config_checksum(const PravegaResource& resource, const TextMap& variables);
 [[nodiscard]] FilesModel logging_files(const PravegaResource& resource);
 
 // What the start scripts of both servers are told, who wait for the given addresses first.

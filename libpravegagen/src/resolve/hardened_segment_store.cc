@@ -140,8 +140,7 @@ void publish_name(const PravegaResource& resource, SegmentStoreModel& model) {
 
 }  // namespace
 
-SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const ConfigModel& logging,
-                                       const Platform& platform) {
+SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
   SegmentStoreModel model;
@@ -194,7 +193,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
     workload.pre_stop = kHandOver;
     model.config.data.set("HANDOVER_JAR", std::string(scripts::handover_jar()));
   }
-  workload.pod_annotations.set(kChecksumAnnotation, checksum({&model.config.data, &logging.data}));
+  workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
   name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
   model.names_target_ports = true;
