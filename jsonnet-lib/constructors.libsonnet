@@ -542,6 +542,12 @@
     // Overrides for the bookie pod template, applied as a strategic merge patch; these values take precedence.
     withPodTemplate(value):: { spec+: { podTemplate: value } },
     withPodTemplateMixin(value):: { spec+: { podTemplate+: value } },
+    // CPU and memory requests and limits of the AutoRecovery container.
+    withAutoRecoveryResources(value):: { spec+: { autoRecoveryResources: value } },
+    withAutoRecoveryResourcesMixin(value):: { spec+: { autoRecoveryResources+: value } },
+    // Overrides for the AutoRecovery pod template, applied as a strategic merge patch.
+    withAutoRecoveryPodTemplate(value):: { spec+: { autoRecoveryPodTemplate: value } },
+    withAutoRecoveryPodTemplateMixin(value):: { spec+: { autoRecoveryPodTemplate+: value } },
   },
   // Desired state of a ZooKeeper ensemble.
   zookeeper:: {

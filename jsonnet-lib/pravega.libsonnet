@@ -23,7 +23,7 @@ local groups = [
   ['podMonitor', 'alerts', 'dashboard'],
 ];
 local roles = std.flattenArrays(groups);
-local components = ['zookeeper', 'bookie', 'longTermStorage', 'segmentStore', 'controller', 'pravega'];
+local components = ['zookeeper', 'bookie', 'autoRecovery', 'longTermStorage', 'segmentStore', 'controller', 'pravega'];
 
 // Returns all Kubernetes objects nested in the value. Null values are skipped.
 local below(value) =

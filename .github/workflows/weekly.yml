@@ -16,7 +16,8 @@ jobs:
                ensemble-scenarios, zookeeper, credentials, network, failures, lost-data, sustained-load, default-load, quiet-alerts,
                firing-alerts, updates, upgrades, migrations, decommissions, interruptions, backups, operator-nodes, adoption, autoscaling,
                shipped-images, shipped-storage, restart-pauses, drain-pauses, fault-pauses, client-pauses, handovers, recent-updates,
-               server-health, broken-clusters, simulation-proofs, workloads, image-versions, other-restart-pauses]
+               server-health, broken-clusters, auto-recovery, quorum-loss, new-ca,
+               simulation-proofs, workloads, image-versions, other-restart-pauses]
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0, persist-credentials: false}

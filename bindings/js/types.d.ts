@@ -235,7 +235,7 @@ export interface Graph {
 }
 
 export interface Part {
-  role: "clients" | "controller" | "segmentStore" | "bookie" | "zookeeper" | "longTermStorage";
+  role: "clients" | "controller" | "segmentStore" | "autoRecovery" | "bookie" | "zookeeper" | "longTermStorage";
   name: string;
   workload: string;
   image: string;

@@ -18,19 +18,7 @@ zookeeper() {
     done
     java -cp '/opt/bookkeeper/lib/*' "${options[@]}" org.apache.zookeeper.ZooKeeperMain -server "${ZK_URL//;/,}" "$@"
 }
-# Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
-await_zookeeper() {
-    local server reply end=$((SECONDS + 60))
-    while ((SECONDS < end)); do
-        for server in ${ZK_URL//[,;]/ }; do
-            # shellcheck disable=SC2016 # The inner shell expands $0.
-            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
-            [[ $reply == *"not currently serving"* ]] || return 0
-        done
-        echo "Waiting for ZooKeeper at $ZK_URL"
-        sleep 2
-    done
-}
+__AWAIT_ZOOKEEPER__
 # BookKeeper requires each of these intervals to exceed the previous one, which another ConfigMap can have raised.
 if [[ $BK_gcWaitTime =~ ^[1-9][0-9]*$ && $BK_minorCompactionInterval =~ ^(0|-?[1-9][0-9]*)$ ]]; then
     longest=$((BK_gcWaitTime / 1000))

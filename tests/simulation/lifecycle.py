@@ -159,10 +159,10 @@ def replace_intact_bookie(world):
 
 
 class Lifecycle:
-    def __init__(self, driver, seed):
+    def __init__(self, driver, seed, layout=lambda deployment: deployment):
         self.random = random.Random(f"lifecycle {driver.name} {seed}")
         has_all_kinds = self.random.random() < 0.3
-        self.world = world_of_seed(driver, seed, lambda deployment: ALL_KINDS if deployment is HARDENED and has_all_kinds else deployment)
+        self.world = world_of_seed(driver, seed, lambda deployment: layout(ALL_KINDS if deployment is HARDENED and has_all_kinds else deployment))
 
     def schedule(self, actions, counts, writes):
         source = self.random

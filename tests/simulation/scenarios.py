@@ -91,6 +91,14 @@ SECOND_CHANGES = {ZK: Change("configure ZooKeeper again", {ZK: {"config": {"tick
                   PV: Change("annotate the segment stores", {PV: {"pravega": {"segmentStorePodAnnotations": {"a": "b"}}}})}
 
 
+def with_embedded_recovery(deployment):
+    """The pod of AutoRecovery changes the events of a seed, so the seeds that were recorded without it need this layout."""
+    if BK not in deployment.specs or "mode=operator" in deployment.config:
+        return deployment
+    specs = merged(deployment.specs, {BK: {"options": {"autoRecoveryDaemonEnabled": "true"}}})
+    return dataclasses.replace(deployment, name=f"{deployment.name}, embedded AutoRecovery", specs=specs)
+
+
 def scale(key, replicas, writes=4):
     return Change(f"scale {key[1]} to {replicas}", {key: {"replicas": replicas}}, writes=writes)
 

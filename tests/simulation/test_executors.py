@@ -30,6 +30,7 @@ from scenarios import (
     scale,
     upgrade,
     volume,
+    with_embedded_recovery,
 )
 from simulation import converge, format_trace, world_of_seed
 from world import Event
@@ -327,7 +328,8 @@ class NextTest(ClientScenarios, unittest.TestCase):
         for seed in (110, 141, 270, 283, 285, 362, 402, 544, 756, 900, 1069, 1140, 1295, 1381, 1422, 1459, 1488, 1609, 1669,
                      2843, 3112, 4656, 4657, 4813, 4851, 4868, 4998, 5582, 5968, 6129, 7890, 7913, 8325, 8998, 9507, 9580, 9763):
             with self.subTest(seed):
-                self.assertEqual(converge(world_of_seed(self.driver if seed % 8 else self.executors["reconcile"], seed)), causes.get(seed, "done"))
+                world = world_of_seed(self.driver if seed % 8 else self.executors["reconcile"], seed, with_embedded_recovery)
+                self.assertEqual(converge(world), causes.get(seed, "done"))
 
     def test_unknown_operation_in_the_progress_is_not_skipped(self):
         def rename_operation(world, _):

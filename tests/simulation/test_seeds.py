@@ -7,6 +7,7 @@ import pytest
 from incidents import Incident
 from lifecycle import Lifecycle
 from safety import ViolationError
+from scenarios import with_embedded_recovery
 from simulation import format_trace
 
 RECONCILE_INTERVAL = 8
@@ -41,7 +42,7 @@ def test_library(request, executors, seed):
             pages = (pathlib.Path(__file__).parents[2] / "docs").glob("*.md")
             assert any(sentence in re.sub(r"\s+", " ", page.read_text()) for page in pages)
             with pytest.raises(ViolationError, match=violation):
-                simulate(request, executor, seed)
+                Lifecycle(executor, seed, with_embedded_recovery).run()
             pytest.xfail(sentence)
     simulate(request, executor, seed)
 

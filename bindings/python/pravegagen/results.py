@@ -207,7 +207,7 @@ class Graph(Record):
 
 
 class Part(Record):
-    role: Literal["clients", "controller", "segmentStore", "bookie", "zookeeper", "longTermStorage"]
+    role: Literal["clients", "controller", "segmentStore", "autoRecovery", "bookie", "zookeeper", "longTermStorage"]
     name: str
     workload: str
     image: str

@@ -217,7 +217,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "true"
+  BK_autoRecoveryDaemonEnabled: "false"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -234,6 +234,7 @@ data:
   BK_useHostNameAsBookieID: "true"
   BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
+  SEPARATE_AUTORECOVERY: "true"
   ZK_URL: zk-0.zk-headless:2181,zk-1.zk-headless:2181,zk-2.zk-headless:2181
 kind: ConfigMap
 metadata:
@@ -720,7 +721,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 74ca23d57bb5e401
+        pravegagen.io/checksum: 087d205729fb40d0
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -983,3 +984,205 @@ spec:
       resources:
         requests:
           storage: 10Gi
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app: bookkeeper-autorecovery
+    app.kubernetes.io/component: autorecovery
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: autorecovery
+  name: bk-autorecovery
+  namespace: rivers
+spec:
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app: bookkeeper-autorecovery
+      bookkeeper_cluster: bk
+      component: autorecovery
+  strategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
+        pravegagen.io/checksum: 087d205729fb40d0
+      labels:
+        app: bookkeeper-autorecovery
+        app.kubernetes.io/component: autorecovery
+        app.kubernetes.io/instance: bk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: bookkeeper
+        app.kubernetes.io/part-of: pravega
+        bookkeeper_cluster: bk
+        component: autorecovery
+    spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - bash
+        - "-c"
+        - |
+          set -e
+          trap exit TERM
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
+          await_zookeeper() {
+              local server reply end=$((SECONDS + 60))
+              while ((SECONDS < end)); do
+                  for server in ${ZK_URL//[,;]/ }; do
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
+                  done
+                  echo "Waiting for ZooKeeper at $ZK_URL"
+                  sleep 2
+              done
+          }
+          BK_metadataServiceUri=zk://${ZK_URL//,/;}/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}/ledgers
+          # The ID only labels the auditor's vote. The topology script does not know this pod's address.
+          BK_bookieId=${HOSTNAME%%.*} BK_ignoreLocalNodeInPlacementPolicy=true
+          # The entry point of pravega/bookkeeper sets these options for a bookie.
+          : "${BK_httpServerClass:=org.apache.bookkeeper.http.vertx.VertxHttpServer}"
+          if [[ -f /var/private/tls/bookie.truststore.jks && -z $BK_tlsTrustStore ]]; then
+              for store in Key Trust; do
+                  declare "BK_tls${store}Store=/var/private/tls/bookie.${store,}store.jks" "BK_tls${store}StorePasswordPath=/var/private/tls/bookie.${store,}store.passwd"
+              done
+          fi
+          export BOOKIE_CONF=/tmp/autorecovery.conf JMXLOCALONLY=${JMXLOCALONLY:-true}
+          for name in ${!BK_@}; do
+              [[ $name != BK_[a-z]* ]] || echo "${name#BK_}=${!name}"
+          done >"$BOOKIE_CONF"
+          # The bookies' system properties apply, but not their memory sizes, garbage collector or agents.
+          properties=
+          for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+              case $option in -D* | @* | --add-*=*) properties+=" $option" ;; esac
+          done
+          export OPTS='' BOOKIE_MEM_OPTS=$AUTORECOVERY_OPTS BOOKIE_GC_OPTS=-XX:+UseSerialGC BOOKIE_EXTRA_OPTS=$properties
+          bookkeeper=/opt/bookkeeper/bin/bookkeeper
+          until await_zookeeper && "$bookkeeper" shell whatisinstanceid >/tmp/answer 2>&1; do
+              echo "Waiting for the bookies' metadata at $BK_metadataServiceUri: $(grep -m 1 -E 'Error|Exception' /tmp/answer)"
+              sleep 10
+          done
+          exec "$bookkeeper" autorecovery
+        env:
+        - name: HOME
+          value: /tmp
+        - name: AUTORECOVERY_OPTS
+          value: "-XX:ActiveProcessorCount=2 -Xmx126m -XX:MaxDirectMemorySize=126m -XX:+ExitOnOutOfMemoryError"
+        envFrom:
+        - configMapRef:
+            name: bk-bookie
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        livenessProbe:
+          failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 15
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 5
+        name: autorecovery
+        ports:
+        - containerPort: 8080
+          name: http
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "1"
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 384Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /opt/bookkeeper/conf
+          name: conf
+        - mountPath: /opt/bookkeeper/logs
+          name: logs
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - cp
+        - "-R"
+        - /opt/bookkeeper/conf/.
+        - /conf
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        name: conf
+        resources:
+          limits:
+            cpu: "1"
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 384Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /conf
+          name: conf
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: bk-bookie
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 20
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 20
+      volumes:
+      - emptyDir:
+          sizeLimit: 16Mi
+        name: conf
+      - emptyDir:
+          sizeLimit: 1Gi
+        name: logs

@@ -48,7 +48,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "true"
+  BK_autoRecoveryDaemonEnabled: "false"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -64,6 +64,7 @@ data:
   BK_useHostNameAsBookieID: "true"
   BOOKIE_EXTRA_OPTS: "-XX:+ExitOnOutOfMemoryError -Dvertx.cacheDirBase=/tmp/vertx -XX:ActiveProcessorCount=2"
   BOOKIE_MEM_OPTS: "-Xms1g -Xmx1g -XX:MaxDirectMemorySize=2g"
+  SEPARATE_AUTORECOVERY: "true"
   ZK_URL: zk-client:2181
 kind: ConfigMap
 metadata:
@@ -93,7 +94,7 @@ data:
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
   HANDOVER_JAR: UEsDBBQAAAAIAAAAIQCUkgObjRAAAGckAAAOAAAASGFuZG92ZXIuY2xhc3O1WQlgk/XZ/z1N2jdN/7QlbYGAk+qqpIUaRIfYgqMtBQK9IAVGmcO3zds2kCYxb1qoc5ub3zZ3uk3dBJ1TP791B27AIG2pB85NN+cOt2+HO9zp5g5375tjIHueN0nbtKGgfqJN/sfz/z/39c8TLx57CMAV9C8ncmDTYFfIRR6heJc+oHtDerjH29q5y+iKE/JWBsPB+FUEm6dyqxMO5GtwKhRAZYD7B8240UdwhPVwpD3YZ1gHNuSjEEUaihVmw8W76/VwIDJgxAi5nUaPHibQhtzTqX8CPEdhrgUZ0s14M4NqcBPOj8R6vHpU7+o1vNdFIrsNI2rEvB2RyEZr5MQCnKfhNQrnYyFhWTDijcb0AUbgNY2ePiMcN+ORmMGTGOP2Jid+ngS7jIZIuDvYwwh7jHjH7i2bmwilnsqmSZzFY8FwT62LBXaBwoV4LUGLxiJdhmkSqjxNaZZqK5uyUrlNj/NCrNaJebhI5Hwx4XLPdAS+mY9XbhXxeBQqUUXIHwcglDfNLJ1aEc8ShWqRTSGz2RDqZ2XFWvQ+wwWCV2EpLiXM7dN3izi69Pi2YLyXR2ZcZ9ERLs5CbhYRCYGXKVyO17GIupJICK7pgBqbHs6fpKWuSF9fJOxNnfGuj5hxIfpKhRohuoyJbuvvDAXNXiPga6sLBGIsfYFYqbAKbJzFkyHaIrG4ZX4+J5Zjtci8juDJKvPpfFlyblBYg0aC3TRC3SLimYllERdincJ6+AgqaWZpw/J5dmST3ku3UQvJRuGGbfQKz8u5QTy4EC0KreLttlh/WMMmQskEfe29scgevTNkOOFHu4YtCluxLdPVLRZYxQN6qN9o7Z5iH8nAUZvVhXLgFQI6FHbgjUxAKML3lGWzLib0Tdip4RoFHZ2E2RMgm/vDcSvAOFnp45OyDKdNLdfKLQEFA0ylvVcPsV3YPb7KrRp602z3x4Mhb10spg82Bc14AXZht4aQQh84OhVOgMguISfCN12UodJMhsdhGXcPoqKuawluz6TdhkgoxCeCkTDz6QA7WK5XIooD/eI4fYFQMGwUYA/2ahgUQq5jL7KOh1nn3cGQ4W3T48xAbRbJ7Tijq2YcZuqux1s0vFXhbbghLYtxkLX8wXSpmKEH6kKh+sG4TOd5st1UuaNejOUdwuqNzItnR72w9U4W1vEbZOfdCjfhPbxjRkNBluGibArPQrfo4n0K78cHOA3pASFkBkl2CPjNCh/ChzmaB9k1dfYAwhzPZM34Uut8+S24VcNtCh/Fx9LyzQBhXfTqZouxNxlMOuTEPoX9uIONKGwtZ2aKlCEIyx9XuAuf4BuC4YCxV3xEzM7nwD0sleo1AvLfCvfhf9iKOcrG4qaE3DP4QoeADyl8Cp/myG/2d5opD5zj8fmy+JmAf1bAD8iF2SEc+JzC53GQUGBy6IxFOFHEBwkrshBwTsFfw2HClS8lJtX3B0OBdJx04AjrNnX2ki5rrZ/VwKoVW3QgwTEguXxJNElt0DCFjxGFUYuPngk+nDiEMYUH8CCroDOJh9DoeWlhN4PAitSMZfcwjmt4ROGLeJRQ94pvtKyEs0mAo9g2zyvNFWci2oEvKzyGxwmzJgQVTHr1ZAeZ2LE4/aqw+QRhhyc7zP+XRJ9U+Dq+IWWhLBJWvRJdcaax4VsKT+Hb7LrMLmFhBpPd/WEranj9/VGOSRYNh/C/Ct/F99jFpEZKZe9LPTMey+r+C/ADhaclqjiDpt/o6o8ZHRtl+UcKP5Z6psiqNdtjXED4hQnZe0bhp7K3YMpem26aeyKxgIRaJ36OX2j4pcKvpGCrmF6UmIItGB/0btjoX2+ErPqwOBTRA+lr1sYifU78Gr/R8JzCb/E7zmYzXNOxsb3Jv4V5ZztZwIEizU0Dcx/OsKJF5xY4uLpy4A8Kz+OPrBojxvSVJcGYijaGYa456fSxCu1SLPwFf9XwN4W/S71QkgXQqsZ5FgrnQv4V1a+WEuMFhX+lNLCWGxgpC2X53wonpXPRjJAeNY2Ahhc55mWtn5PFc+PeLiMqOq+o1wNbjZjJw/E1jdsXVJzL6SRtqLk9NcAJJ+WRppFDUT45M+orLsE460q6DPElkjk2VG51cXKV2olmKSqkIk7NejgcYXs0xC+sjuIsJWrWNDCPZityUQknWGMvFy2syNdlUWTHGXqbgB7XGUaP1+ZTGc3RaK6iecQNW/mZWpI1RrdZ4QswnqLWtsaWnXUNTTu3tPjr1jaOG0JmQcY3L6DzNHqNovOJ/WNh1psbWGRxozkiMTS/sW19Y3Pj5jouky9oOgu4JYMLFF1I3NfldVnrhO3ZCqv6qQXeWe/OWgPnwZsyAttzGnnO1NyOi9ZJi7hFp8XpGtjCv143e5v1qBBfregS8rJJc+BYw4es3mC6Bs+mQKni6FJaptFlii4nbuGqZjYojpBxnQvVGNPBQu/mwJIqE5dKBdh07qdrBfEVilbQlezjzMb062dnhO/kmSqq5ZKTVnLx5pmyKe1DD2wuaOI082i1ojqqT9YIDb2cKWJGWMr4rJY+RcsuOGiNtMgHuZuktSKcdez158CjFLDkU7SBNnKs4wJ2Sn2Xbhw6CqiZWjRq5Vqf2jhBT1Dgl9yVyTwv1RbQZvJr1K5oC23NOGBJSzGbrTF2Nb1fOp4VWZDO3LClloT+NyjaLvQ7upIKMR20g4OEuTsYjRqBJeWdRpfebxrl8d6gWZ5K0+VWai7nhXAkXh4zeoIiEyMgfF6t6E0SmLWg2dgXjQ8KjqsdpGe7Mxwpj8R7jdiUe8V2zXJuXsOsMXYP6lIUkKgubzgN0vfJYreinvRic3IxSLs02q0oRH3p1s5it9nqpmx9+l5pXzZssN6tKKIoKk9RpfIUxeYYTnYaDb18xEi58NyoxOS4on4a4GTDrm+awZ6wwapePdUop4WPKfNpFs4371U0SNdJWZR0rZJpli5uu4iuV/QWeQeRljiVpcTu36boBno7C9ucKTbsqPedNb67kD8et1rKxf7epejddBMHzZjRFxkwzv4KkFpy0HtZKd2ppOyCk9aI/39A0QfpZu5pkjF4eghYNY31lxpiPqzoI3QLSyMeSUUqu8eSX5UE2I9OC7DsaU66DTbhdp+i/eJqtmh/XOZ3Kvq4+GrebmOQ4diycbPEh7sV3SPukmdc26+HTAHlRu8pukkj7vVKs7WugiOq0acyHjl84bjRY8TEOz4j5z87rZVL+yj71P2KPifat5vB6wxZ8HF6rWtpad3S0tC4s9nX1OTzc5RIv+htlXcbjhKbtvga2ye2m3wt6xo3j8+LG1pbWhob2hvXjC8VtdW1+xon32lvsFKuc7zQMTUanVSo+VrHdxi4j9UhXWu2NwoJY2xpXbtZW+3yAKXRQ5wbMyUSi/VH40Zg0p35fnY3Pc5F6UTWTlvIyrPF58yourJpmvhrr+L/2ESIil+du6fEgLPe+nJOVL4qlLP9hPS+zoBeETb2VCy13H+GB+xA4wAHcEvNxfWRCHdyMT3abMR7IwGzKI8ec9Lj9BWNvqroCfoa4cIJpMHwAF/lbbKQ8Qm9W+/iNDDI2bxv8uzJyeEndSiJQF7oQ4ZZ0cQ09UdrZ+xTMg62D0aNl7eZRDnz2crpuw16KOQPxo3aYnq0SKNvSAr4pqIv8iyPnnLSt+k7GnGbupS+yyXItONJdpJP+GvTcrn91ZdLlqfHLPF/Ko8O+j5HinFTpHErdNDTUlDqwZARqCmnYtzB3P+Ym2T6icID9Iy85WcL/qm4Ko17+mmhmJ5x0M/ZVHpTv9LwfQ76JeE8StUU41lCbJ/dI8qcOOhZDlPpBivAtY0eLyepPqJc/vyGozv1MjSPf8upLDn28r2/54AluVBOGONFS1cagym4n2diSG4SRNXEbuTjyiLWwEWGKSlJG38VKsnacf6VaZ+pueIUxe2VRv/g+vac9K7RPzPibDZQ5jgJjAu4ic7hGqAA8+kgXCA6xLMcuojnhyfNiedfmDS/kedHJs2v5fnRDHiX/LLFY5f8gGR9r0Gj9T0b8uNbjvwwyN/1UpVZFOTITyF8NsGzN3BfJXQ1VQ2DqkagHcWsqlKUHEVZ1RjmbV+cwPzZi4qrjqEcGEbFUSyq4rXFx3AJcBTLGGi5AK3gv1oaxuuPol4oA48BO9M5gnw6RmM8EnzrYLPwXTyGwu2Mb+0wNiTQPITipsUj2HyMCcIIto/galsCXYdADFvInLTx+Qd4rCFnk4Y2Baf8aJRi4lkusqTGGhtDj1waHEakafEY/NtdsdwH+ctWZVvm3253xf0jGBjBm4fxdtd/JfAuBh3Fe3OwbfEoPkhoXjKKjxD2oYYHtxOOw99SXbwqgTuX26tddydw7z6cV2bPvQ9zqnPL7Al8srrMbr8mgc+M4P5tQ6cfdX3BdXQEw80jOLYkgYdG8KUEvpLA147hm0AC3zmOBS3VCXx/H2bz1w/57ycj+NkInq0+KCKzOJwH+yms1rBLwy0rTyDnFFZo8GvsxRMSdcrvQCmJulmeIqVZh/F7VtOfBNGfLRXwxkmocTB7Eox1XHUEs4xS/KPv/hRYq1iBBTbAYHb+vjx/dVUC/9wH+yH+PrF6COe1pAYl1mChUUp0613IrX64lGwjlDt0+ik+mcOqcOEUU1hkfct8AU5bc/lO8liM3JPIsWvrNJxar+F0kcWb0PAgw+TIE1SSnpzVvOpk0TzPNC87RgViqUfYBvmjPkHKlqDi5iWP47KMxQcch6n0MM1PUPk2WRPDogrLsErpIqbVdmCMFm0fpsqWMaraLmcX26oTtGSEliZo+TDV1NjFlIZpVU1uepBnobCouApgxK+3bKZGc2spq2mTUdJsahxpaLfjGDUwPFnXN9bku3Pd+aO0no3OAnHnp9h4HLPceemtodMH3HaLdGoapU02HKdmxpQrS6O0LQf7UVBCHcyQ/QBjpTcSr5S580Zpp1DCe9dk7nUtSVAns2gY+SPUKwrUr3DMcYgO70CJzKuOUJh1eu2td4LlY8mkym1navMSZI7QHj785gS9dZtbs8T5DkucVXKSY4V1oCyf71qYvAtlfNeNfFdRiqj9cmuSp1F6Zw4e4wAjONz2SXeX0HssssedoQ4Fp9Aq9k+LTmMDHBoKkzPr/82Wm4inAP+Gn73lJDwaNS84ieV2OoGlFQszLUveAFMOMZ/tTCJRoWjJij30PuCg5RFO6R5THlEKshzHUTVC70/QhywIetiKvsf5jzvYJCTdzXjYQGmTGNUw3TrJiKqTtpLHwkjaymtlZNnKctar3a2N0W0M+rFRut0m6n968SjdQRiluzKO7cg4piUN/hP7UbhENG3Zhdudu1gm9+aw0dyXDG9DWJjGMWlvmD6ZRnfPJGuTFXfuVIKvT2OmoRqt2jZKn86xqHCkWMtn001C1sooRaOT0TpT+JpH6QCBFxwZC/dCcztrHEOnH5m8JVR+3nKEG9z2ieC4CupFzE8r/pYTqOQIx4OTWKJhedkJLLBsYC4vvYhKjYZ4lcdX8eoLmJPS2iPFOVIapuygLJWR8pO2TOFU7KQvSVrkouPL7LxP0tf571t85HvW5w+s1R/Sj+in1vxn1ucvrM9fWZ+/tj6fsz5/Z33+gf7IN17IQfJhHKI/cWA8hdP0Z8gT8F/ob3n59Hf6P3oB7v8AUEsBAhQDFAAAAAgAAAAhAJSSA5uNEAAAZyQAAA4AAAAAAAAAAAAAAIABAAAAAEhhbmRvdmVyLmNsYXNzUEsFBgAAAAABAAEAPAAAALkQAAAAAA==
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -DensemblePlacementPolicy=org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dorg.apache.bookkeeper.conf.readsystemproperties=true -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -DreorderReadSequenceEnabled=true -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=3 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -DensemblePlacementPolicy=org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dorg.apache.bookkeeper.conf.readsystemproperties=true -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -Dpravegaservice.zk.connect.retries.interval.milliseconds=300 -DreorderReadSequenceEnabled=true -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk-bookie-headless:3181
@@ -121,6 +122,7 @@ data:
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
+  ZK_RETRY_SLEEP_MS: "300"
   ZK_URL: zk-client:2181
 kind: ConfigMap
 metadata:
@@ -351,7 +353,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: a95bca6de6f52619
+        pravegagen.io/checksum: 1d4f82cfd8b4030b
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -618,6 +620,210 @@ spec:
           storage: 10Gi
 ---
 apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app: bookkeeper-autorecovery
+    app.kubernetes.io/component: autorecovery
+    app.kubernetes.io/instance: bk
+    app.kubernetes.io/managed-by: pravegagen
+    app.kubernetes.io/name: bookkeeper
+    app.kubernetes.io/part-of: pravega
+    bookkeeper_cluster: bk
+    component: autorecovery
+  name: bk-autorecovery
+  namespace: streams
+spec:
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app: bookkeeper-autorecovery
+      bookkeeper_cluster: bk
+      component: autorecovery
+  strategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
+        pravegagen.io/checksum: 1d4f82cfd8b4030b
+      labels:
+        app: bookkeeper-autorecovery
+        app.kubernetes.io/component: autorecovery
+        app.kubernetes.io/instance: bk
+        app.kubernetes.io/managed-by: pravegagen
+        app.kubernetes.io/name: bookkeeper
+        app.kubernetes.io/part-of: pravega
+        bookkeeper_cluster: bk
+        component: autorecovery
+    spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - preference:
+              matchExpressions:
+              - key: kubernetes.io/arch
+                operator: In
+                values:
+                - amd64
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - bash
+        - "-c"
+        - |
+          set -e
+          trap exit TERM
+          # Polls without Java, which would take CPU from a ZooKeeper server that is starting on the same node. Stops polling after one minute.
+          await_zookeeper() {
+              local server reply end=$((SECONDS + 60))
+              while ((SECONDS < end)); do
+                  for server in ${ZK_URL//[,;]/ }; do
+                      reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/${0/://}" && echo srvr >&3 && { cat <&3 || true; }' "$server" 2>/dev/null) || continue
+                      [[ $reply == *"not currently serving"* ]] || return 0
+                  done
+                  echo "Waiting for ZooKeeper at $ZK_URL"
+                  sleep 2
+              done
+          }
+          BK_metadataServiceUri=zk://${ZK_URL//,/;}/${PRAVEGA_PATH:-pravega}/${PRAVEGA_CLUSTER_NAME:-pravega-cluster}/${BK_CLUSTER_NAME:-bookkeeper}/ledgers
+          # The ID only labels the auditor's vote. The topology script does not know this pod's address.
+          BK_bookieId=${HOSTNAME%%.*} BK_ignoreLocalNodeInPlacementPolicy=true
+          # The entry point of pravega/bookkeeper sets these options for a bookie.
+          : "${BK_httpServerClass:=org.apache.bookkeeper.http.vertx.VertxHttpServer}"
+          if [[ -f /var/private/tls/bookie.truststore.jks && -z $BK_tlsTrustStore ]]; then
+              for store in Key Trust; do
+                  declare "BK_tls${store}Store=/var/private/tls/bookie.${store,}store.jks" "BK_tls${store}StorePasswordPath=/var/private/tls/bookie.${store,}store.passwd"
+              done
+          fi
+          export BOOKIE_CONF=/tmp/autorecovery.conf JMXLOCALONLY=${JMXLOCALONLY:-true}
+          for name in ${!BK_@}; do
+              [[ $name != BK_[a-z]* ]] || echo "${name#BK_}=${!name}"
+          done >"$BOOKIE_CONF"
+          # The bookies' system properties apply, but not their memory sizes, garbage collector or agents.
+          properties=
+          for option in $OPTS $BOOKIE_MEM_OPTS $BOOKIE_GC_OPTS $BOOKIE_EXTRA_OPTS; do
+              case $option in -D* | @* | --add-*=*) properties+=" $option" ;; esac
+          done
+          export OPTS='' BOOKIE_MEM_OPTS=$AUTORECOVERY_OPTS BOOKIE_GC_OPTS=-XX:+UseSerialGC BOOKIE_EXTRA_OPTS=$properties
+          bookkeeper=/opt/bookkeeper/bin/bookkeeper
+          until await_zookeeper && "$bookkeeper" shell whatisinstanceid >/tmp/answer 2>&1; do
+              echo "Waiting for the bookies' metadata at $BK_metadataServiceUri: $(grep -m 1 -E 'Error|Exception' /tmp/answer)"
+              sleep 10
+          done
+          exec "$bookkeeper" autorecovery
+        env:
+        - name: HOME
+          value: /tmp
+        - name: AUTORECOVERY_OPTS
+          value: "-XX:ActiveProcessorCount=2 -Xmx126m -XX:MaxDirectMemorySize=126m -XX:+ExitOnOutOfMemoryError"
+        envFrom:
+        - configMapRef:
+            name: bk-bookie
+        - configMapRef:
+            name: bookie-env
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        livenessProbe:
+          failureThreshold: 4
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 15
+          terminationGracePeriodSeconds: 5
+          timeoutSeconds: 5
+        name: autorecovery
+        ports:
+        - containerPort: 8080
+          name: http
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "1"
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 384Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        startupProbe:
+          failureThreshold: 90
+          httpGet:
+            path: /heartbeat
+            port: http
+          periodSeconds: 10
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /opt/bookkeeper/conf
+          name: conf
+        - mountPath: /opt/bookkeeper/logs
+          name: logs
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - cp
+        - "-R"
+        - /opt/bookkeeper/conf/.
+        - /conf
+        image: pravega/bookkeeper:0.13.0
+        imagePullPolicy: IfNotPresent
+        name: conf
+        resources:
+          limits:
+            cpu: "1"
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 384Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /conf
+          name: conf
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: bk-bookie
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 20
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 20
+      volumes:
+      - emptyDir:
+          sizeLimit: 16Mi
+        name: conf
+      - emptyDir:
+          sizeLimit: 1Gi
+        name: logs
+---
+apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   labels:
@@ -644,7 +850,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 8c9d530964165dc7
+        pravegagen.io/checksum: 89c6f9729a9c50ee
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store
@@ -923,7 +1129,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: e4efd87c9aefca1f
+        pravegagen.io/checksum: c099e9c9b94709f1
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -63,6 +63,7 @@ data:
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
+  ZK_RETRY_SLEEP_MS: "300"
   ZK_URL: zk-client:2181
 kind: ConfigMap
 metadata:
@@ -433,7 +434,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 03e1035799d19f76
+        pravegagen.io/checksum: c8bddc076e78fa15
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

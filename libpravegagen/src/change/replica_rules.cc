@@ -54,8 +54,7 @@ class AckQuorums {
 
 // The `remaining` bookies must take over the ledgers.
 void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& remaining, Comparison& comparison) {
-  if (property_switch(Product::bookkeeper, comparison.new_server(remaining).config.text("autoRecoveryDaemonEnabled")).value_or(true))
-    return;
+  if (comparison.new_server(remaining).config.auto_recovery) return;
   comparison.report_cluster(remaining,
                             {Verdict::data_loss,
                              Code::fewer_bookies,

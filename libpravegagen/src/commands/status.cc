@@ -140,6 +140,7 @@ std::vector<ExpectedWorkload> workloads_of(const Run& run) {
     if (object.node->role != Role::workload) continue;
     out.push_back(
         {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
+    out.back().checksum = template_checksum(object);
     const auto index = pravega.find(object.node->origin);
     if (object.node->component != Component::segment_store || index == pravega.end()) continue;
     if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;

@@ -29,6 +29,7 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
     {"ZookeeperCluster", "ServiceAccount PrometheusRule", "-zookeeper"},
     {"BookkeeperCluster", "StatefulSet PodDisruptionBudget NetworkPolicy PodMonitor ServiceAccount PrometheusRule", "-bookie"},
     {"BookkeeperCluster", "HorizontalPodAutoscaler", "-bookie"},
+    {"BookkeeperCluster", "Deployment NetworkPolicy PodMonitor", "-autorecovery"},
     {"BookkeeperCluster", "Service", "-bookie-headless"},
     {"BookkeeperCluster", "ConfigMap", "-bookie -bookie-topology -bookie-dashboard"},
     {"PravegaCluster", "Deployment", "-pravega-controller"},

@@ -58,7 +58,9 @@ void add_bookie(const BookieModel& model, Graph& graph) {
     add(Role::disruption_budget, build::disruption_budget(model.workload));
     if (model.autoscaler) add_autoscaler(*model.autoscaler, model.config.name, model.workload, Component::bookie, graph);
   }
-  add(Role::workload, stateful_set(model));
+  kube::StatefulSet set = stateful_set(model);
+  if (model.auto_recovery) add_auto_recovery(model, set.pod, graph);
+  add(Role::workload, std::move(set));
 }
 
 }  // namespace pvg

@@ -8,6 +8,9 @@ namespace pvg {
 
 void add_zookeeper(const ZookeeperModel& model, Graph& graph);
 void add_bookie(const BookieModel& model, Graph& graph);
+// `bookie` is the finished pod template of these bookies.
+void add_auto_recovery(const BookieModel& bookies, const kube::PodTemplate& bookie, Graph& graph);
+[[nodiscard]] kube::PodTemplate auto_recovery_pod(const BookieModel& bookies, const Value& bookie);
 void add_segment_store(const SegmentStoreModel& model, Graph& graph);
 void add_controller(const ControllerModel& model, Graph& graph);
 

@@ -196,6 +196,11 @@ void mount_secrets(const std::vector<SecretMount>& secrets, kube::PodSpec& pod, 
   }
 }
 
+bool is_generated_init_container(const WorkloadModel& workload, std::string_view name) {
+  return std::ranges::count(workload.preparations, name, &PreparationModel::container) > 0 ||
+         (workload.secret_properties && workload.secret_properties->container == name);
+}
+
 kube::PodTemplate pod(const WorkloadModel& workload) {
   const PodPassThrough& user = workload.pass_through;
   kube::PodTemplate out;
@@ -242,7 +247,8 @@ std::vector<std::string_view> containers_with_tmp(const WorkloadModel& workload,
   const std::vector<std::string_view> preparations = generated_names(generated.init_containers);
   for (const char* list : {"initContainers", "containers"}) {
     for (const Value& container : items(at(merged, list))) {
-      if (std::ranges::count(preparations, container.text_at("name")) == 0) out.push_back(container.text_at("name"));
+      const std::string_view name = container.text_at("name");
+      if (std::ranges::count(preparations, name) == 0 && !is_generated_init_container(workload, name)) out.push_back(name);
     }
   }
   return out;
@@ -267,12 +273,12 @@ std::vector<std::string> finish_pod_spec(const WorkloadModel& workload, const ku
 
 void finish_pod(const WorkloadModel& workload, kube::PodTemplate& pod) {
   using placement::object_at;
-  if (workload.pod_patch.is_null() && !workload.read_only_root) {
+  if (pod.merged.is_null() && workload.pod_patch.is_null() && !workload.read_only_root) {
     if (!workload.disposable_volumes.empty()) {
       pod.metadata.annotations.emplace(kDisposableVolumesAnnotation, join(workload.disposable_volumes, ","));
     }
   } else {
-    pod.merged = kube::pod_template_value(pod);
+    if (pod.merged.is_null()) pod.merged = kube::pod_template_value(pod);
     if (!workload.pod_patch.is_null()) pod.merged = strategic_merge(std::move(pod.merged), workload.pod_patch, "PodTemplateSpec");
     const std::vector<std::string> disposable = finish_pod_spec(workload, pod.spec, object_at(pod.merged, "spec"));
     if (!disposable.empty() && at(pod.merged, {"metadata", "annotations", kDisposableVolumesAnnotation}).is_null()) {

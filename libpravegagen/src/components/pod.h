@@ -61,6 +61,8 @@ void add_plugins(const PluginsModel& plugins, const WorkloadModel& workload, kub
 // The workload's emptyDirs, in the pod and in its own container.
 void mount_scratch(const WorkloadModel& workload, kube::PodSpec& pod, kube::Container& container);
 
+[[nodiscard]] bool is_generated_init_container(const WorkloadModel& workload, std::string_view name);
+
 // The pod of a workload: labels, annotations, placement, account, init containers of ours and of the user's.
 [[nodiscard]] kube::PodTemplate pod(const WorkloadModel& workload);
 

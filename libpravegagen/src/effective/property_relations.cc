@@ -127,6 +127,9 @@ class Relations {
     if (name == kHeapOperand) return number(memory_.heap);
     if (name == kDirect) return number(memory_.direct);
     if (name == kClientPort) return number(config_.client_port);
+    // A separate AutoRecovery reads the same options as an embedded one.
+    if (name == "autoRecoveryDaemonEnabled" && config_.auto_recovery)
+      return property_operand(*find_property(config_.product, name).property, "true");
     if (const ActiveProperty* set = active(name)) return property_operand(*set->setting->found.property, set->setting->value);
     const Property& property = *find_property(config_.product, name).property;
     // A text that is not set is empty.

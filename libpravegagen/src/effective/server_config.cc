@@ -11,6 +11,7 @@
 #include "effective/container.h"
 #include "effective/start_scripts.h"
 #include "graph/images.h"
+#include "resources/bookkeeper_cluster.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/component.h"
 #include "resources/object_names.h"
@@ -133,6 +134,8 @@ void describe_bookie(const Value& workload, std::string_view namespace_, ServerC
       ledger_path_of(variable_or(server, "PRAVEGA_PATH", "pravega"), variable_or(server, "PRAVEGA_CLUSTER_NAME", kImageClusterName),
                      variable_or(server, "BK_CLUSTER_NAME", "bookkeeper"));
   if (const Setting* address = server.property("advertisedAddress")) server.published_address = *address;
+  const bool is_embedded = property_switch(server.product, server.text("autoRecoveryDaemonEnabled")).value_or(true);
+  server.auto_recovery = is_embedded || server.variable(kSeparateAutoRecovery) != nullptr;
   // The catalog lists a default for this property, but a bookie enables TLS only if it is set.
   const Setting* factory = server.property("tlsProviderFactoryClass");
   server.tls = factory != nullptr && (!factory->known || !factory->value.empty());

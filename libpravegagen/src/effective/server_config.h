@@ -125,6 +125,7 @@ struct ServerConfig {
   bool tls = false;            // The server accepts TLS from its clients.
   bool zookeeper_tls = false;  // The server connects to ZooKeeper with TLS.
   bool authentication = false;
+  bool auto_recovery = false;        // Bookies only: AutoRecovery is enabled, inside them or in its own workload.
   std::optional<std::int64_t> user;  // runAsUser of the container or the pod.
 
   // These return nullptr if the variable or property is not set.

@@ -164,6 +164,13 @@ void audit_template(const kube::PodTemplate& pod, const kube::ObjectMeta& owner,
   }
 }
 
+// The findings about the bookies' pod template cover what AutoRecovery inherits from it.
+bool only_repeats_bookies(const Node& node) {
+  const Value& spec = at(node.origin->root, "spec");
+  const bool has_own_settings = !at(spec, "autoRecoveryPodTemplate").is_null() || !at(spec, "autoRecoveryResources").is_null();
+  return node.component == Component::auto_recovery && node.overlaid.is_null() && !has_own_settings;
+}
+
 void audit_object(const Node& node, const Node* before, Findings& findings) {
   audit_name(node, findings);
   const kube::ObjectMeta& meta = kube::metadata(node.object);
@@ -183,7 +190,8 @@ void audit_object(const Node& node, const Node* before, Findings& findings) {
     for (const kube::ClaimTemplate& claim : set->claim_templates) audit_annotations(claim.metadata.annotations, findings);
     detail::audit_lasting_pod(at(set->pod.merged, "spec"), findings);
   }
-  if (const auto* deployment = std::get_if<kube::Deployment>(&node.object)) {
+  const auto* deployment = std::get_if<kube::Deployment>(&node.object);
+  if (deployment != nullptr && !only_repeats_bookies(node)) {
     audit_template(deployment->pod, meta, deployment->selector, {}, findings);
     detail::audit_lasting_pod(at(deployment->pod.merged, "spec"), findings);
   }

@@ -201,6 +201,12 @@ constexpr DeltaRow kRows[] = {
      "S3 rejects the copy that joins small transactions, an Azure blob accepts at most 50,000 appends, and each upload to Google needs 30 "
      "MiB of heap",
      kProcesses, "0.1"},
+    {"D48", "Deployment|ConfigMap", "+|data/BK_autoRecoveryDaemonEnabled|data/SEPARATE_AUTORECOVERY",
+     "runs AutoRecovery in its own Deployment, and not at all for a single bookie",
+     "inside the bookies, it stops all of them when ZooKeeper has no quorum or one ledger is damaged", kProcesses, "0.1"},
+    {"D49", "ConfigMap", "data/ZK_RETRY_SLEEP_MS",
+     "makes controllers and segment stores retry a ZooKeeper request after at most 10 seconds",
+     "by default, they can pause for 155 seconds, even if the quorum returns meanwhile", kProcesses, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

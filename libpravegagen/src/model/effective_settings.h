@@ -28,7 +28,7 @@ struct EffectiveSettings {
 
   std::int64_t outstanding_requests = 0;  // ZooKeeper's globalOutstandingLimit.
 
-  bool has_auto_recovery = false;
+  bool has_auto_recovery = false;  // It runs inside the bookies.
   double read_only_disk_usage = 0;
 
   LedgerModel ledgers = {3, 3, 2, 0};

@@ -57,15 +57,19 @@ bool identifies_servers(const Value& server_spec, std::string_view key) {
          selects_by_label(at(server_spec, "topologySpreadConstraints"), key);
 }
 
-Value job_pod_metadata(const Value& server, const Value& server_spec, const Value& own_labels) {
-  const bool stays_in_mesh = uses_native_sidecar(at(server, "annotations"));
+Value job_pod_metadata(const Value& server, const Value& server_spec, JobRole role, const Value& own_labels) {
+  const bool stays_in_mesh = role == JobRole::daemon || uses_native_sidecar(at(server, "annotations"));
+  const auto is_inherited = [&](const Member& entry) {
+    const bool suits_daemon = entry.key.find("inject") != std::string::npos || entry.key.starts_with("prometheus.io/");
+    return (role == JobRole::daemon && suits_daemon) || is_inherited_by_job(entry, stays_in_mesh);
+  };
   Value labels;
   Value annotations;
   for (const Member& label : members(at(server, "labels"))) {
-    if (is_inherited_by_job(label, stays_in_mesh) && !identifies_servers(server_spec, label.key)) labels.set(label.key, label.value);
+    if (is_inherited(label) && !identifies_servers(server_spec, label.key)) labels.set(label.key, label.value);
   }
   for (const Member& annotation : members(at(server, "annotations"))) {
-    if (is_inherited_by_job(annotation, stays_in_mesh)) annotations.set(annotation.key, annotation.value);
+    if (is_inherited(annotation)) annotations.set(annotation.key, annotation.value);
   }
   for (const Member& label : members(own_labels)) labels.set(label.key, label.value);
   if (!stays_in_mesh) {
@@ -105,7 +109,8 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   const auto found = std::ranges::find_if(containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
   const Value server = found == containers.end() ? Value() : *found;
 
-  Value spec = Value::map({{"restartPolicy", "Never"}});
+  Value spec;
+  if (role != JobRole::daemon) spec.set("restartPolicy", "Never");
   copy_members_except(server_spec,
                       {"affinity", "containers", "hostname", "readinessGates", "restartPolicy", "setHostnameAsFQDN", "subdomain",
                        "terminationGracePeriodSeconds", "topologySpreadConstraints"},
@@ -114,7 +119,7 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
     spec.set("affinity", Value::map({{"nodeAffinity", std::move(nodes)}}));
   }
   Value own;
-  if (role == JobRole::server_copy) {
+  if (role != JobRole::client) {
     copy_members_except(server, {"args", "lifecycle", "livenessProbe", "ports", "readinessProbe", "startupProbe"}, own);
   } else {
     for (const char* field : {"initContainers", "resourceClaims", "resources", "volumes"}) spec.erase(field);
@@ -128,7 +133,7 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   security::mount_tmp({container.text_at("name")}, spec);
 
   const Value& server_metadata = at(server_template, "metadata");
-  Value metadata = job_pod_metadata(server_metadata, server_spec, labels);
+  Value metadata = job_pod_metadata(server_metadata, server_spec, role, labels);
   if (const Value* profile = at(server_metadata, "annotations").find(concat({kAppArmorPrefix, server.text_at("name")}))) {
     object_at(metadata, "annotations").set(concat({kAppArmorPrefix, container.text_at("name")}), *profile);
   }

@@ -11,6 +11,7 @@ namespace pvg {
 enum class JobRole : std::uint8_t {
   client,       // The Job only connects to servers. It gets no volumes, environment variables or init containers.
   server_copy,  // The Job runs the server's own tools, so it keeps all three.
+  daemon,       // Like server_copy, but for a pod that never completes. It stays in the servers' service mesh.
 };
 
 // The members of `container` replace those that it inherits from the server's container. `labels` identify the Job.

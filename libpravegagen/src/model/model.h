@@ -404,7 +404,8 @@ struct BookieModel {
   std::vector<SecretMount> secrets;
   std::vector<ClaimModel> claims;
   std::vector<MountModel> mounts;
-  std::optional<AutoscalerModel> autoscaler;  // It scales the custom resource, so the workload keeps its replica count.
+  std::optional<AutoscalerModel> autoscaler;   // It scales the custom resource, so the workload keeps its replica count.
+  std::optional<WorkloadModel> auto_recovery;  // Only the first set has it. It lists what differs from the pod of a bookie.
 };
 
 struct ZookeeperServiceModel {
@@ -462,7 +463,10 @@ struct Model {
 template <typename AnyModel, typename Visit>
 void for_each_workload(AnyModel& model, Visit visit) {
   for (auto& ensemble : model.zookeeper) visit(Component::zookeeper, ensemble.workload);
-  for (auto& bookies : model.bookkeeper) visit(Component::bookie, bookies.workload);
+  for (auto& bookies : model.bookkeeper) {
+    visit(Component::bookie, bookies.workload);
+    if (bookies.auto_recovery) visit(Component::auto_recovery, *bookies.auto_recovery);
+  }
   for (auto& pravega : model.pravega) {
     visit(Component::segment_store, pravega.segment_store.workload);
     visit(Component::controller, pravega.controller.workload);

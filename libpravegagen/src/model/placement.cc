@@ -122,4 +122,16 @@ bool is_apart(const Value& affinity, const Value& labels, std::string_view topol
   });
 }
 
+Value leave_failed_nodes(Value::List tolerations) {
+  for (const std::string_view taint : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
+    const auto decides = [&](const Value& one) {
+      return (one.text_at("key").empty() || one.text_at("key") == taint) &&
+             (one.text_at("effect").empty() || one.text_at("effect") == "NoExecute");
+    };
+    if (std::ranges::any_of(tolerations, decides)) continue;
+    tolerations.push_back(Value::map({{"effect", "NoExecute"}, {"key", taint}, {"operator", "Exists"}, {"tolerationSeconds", 20}}));
+  }
+  return Value(std::move(tolerations));
+}
+
 }  // namespace pvg::placement

@@ -29,6 +29,9 @@ void require_zone(std::string_view zone, Value& affinity);
 // Adds a preference for amd64 nodes, unless the affinity has one about the architecture. A requirement would exclude emulation.
 void prefer_amd64(Value& affinity);
 
+// Adds tolerations that evict a pod from a failed node after 20 seconds instead of five minutes, unless the given ones decide that.
+[[nodiscard]] Value leave_failed_nodes(Value::List tolerations);
+
 // The member of an object. If the member is not an object, it is replaced with an empty one.
 [[nodiscard]] Value& object_at(Value& object, std::string_view member);
 

@@ -52,7 +52,21 @@ std::string secrets_in_lines(const std::vector<SecretProperty>& properties) {
   return out.empty() ? out : concat({kLineFunction, out});
 }
 
+std::string with_await_zookeeper(std::string_view script) {
+  constexpr std::string_view kFunction =
+#include "shell/await-zookeeper.sh.inc"
+      ;
+  return shell_script(script, {{"__AWAIT_ZOOKEEPER__\n", std::string(kFunction)}});
+}
+
 }  // namespace
+
+std::string auto_recovery_start() {
+  constexpr std::string_view kScript =
+#include "shell/autorecovery-start.sh.inc"
+      ;
+  return with_await_zookeeper(kScript);
+}
 
 std::string bookie_start(bool is_apache) {
   constexpr std::string_view kBefore =
@@ -61,7 +75,8 @@ std::string bookie_start(bool is_apache) {
   constexpr std::string_view kApache =
 #include "shell/apache-bookie-start.sh.inc"
       ;
-  return concat({kBefore, is_apache ? kApache : "exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie\n"});
+  return concat(
+      {with_await_zookeeper(kBefore), is_apache ? kApache : "exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie\n"});
 }
 
 std::string segment_store_start() {

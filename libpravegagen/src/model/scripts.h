@@ -29,6 +29,9 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // bookie ID as the entry point of Pravega's image, so that it can continue with that image's volumes.
 [[nodiscard]] std::string bookie_start(bool is_apache);
 
+// The command of the AutoRecovery container, for bash. It reads the bookies' variables, and its JVM options from AUTORECOVERY_OPTS.
+[[nodiscard]] std::string auto_recovery_start();
+
 // The command of a segment store whose long-term storage is a file system. It does not start on the files of another cluster.
 [[nodiscard]] std::string segment_store_start();
 

@@ -22,6 +22,8 @@ std::optional<effective::ServerConfig> configuration_of(const ComparedObject& wo
 }
 
 constexpr std::string_view kSigningKey = "autoScale.security.auth.token.signingKey.basis";
+constexpr std::string_view kSigningKeyNote =
+    "If the token signing key has changed, reads and writes fail until the controllers have restarted too. Then restart all applications.";
 
 // A segment store accepts only one key, and Pravega's client does not retry a rejected token. Another Secret can have the same key.
 ClientEffect signing_key_effect(const effective::ServerConfig& was, const effective::ServerConfig& is) {
@@ -29,9 +31,7 @@ ClientEffect signing_key_effect(const effective::ServerConfig& was, const effect
   const effective::Setting old_key = was.property_or_default(kSigningKey);
   const effective::Setting new_key = is.property_or_default(kSigningKey);
   if (old_key.known && new_key.known ? old_key.value == new_key.value : old_key.reference == new_key.reference) return {};
-  return {
-      "If the token signing key changes, reads and writes fail until the controllers have restarted too. Then restart all applications.",
-      Risk::disruptive};
+  return {std::string(kSigningKeyNote), Risk::disruptive};
 }
 
 // Pravega's servers cannot accept TLS and plain text at the same time, so no order avoids an outage. For authentication, the controllers
@@ -94,8 +94,7 @@ std::string_view signing_key_note(const ComparedObject& workload, const ObjectIn
   if (workload.node->component != Component::segment_store) return {};
   const std::optional<effective::ServerConfig> config = configuration_of(workload, objects, live);
   if (!config || !config->authentication) return {};
-  return "If the token signing key in the Secret has changed, reads and writes fail until the controllers have restarted too, and all "
-         "applications must then restart.";
+  return kSigningKeyNote;
 }
 
 }  // namespace pvg

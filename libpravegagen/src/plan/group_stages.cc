@@ -310,7 +310,7 @@ class GroupPlanner {
     } else {
       stage.rollback.clear();
     }
-    if (is_upgrade(what)) {
+    if (is_upgrade(what) && group.component != Component::auto_recovery) {
       // An upgrade of Pravega ends with its controllers.
       stage.gates.back().is_irreversible = group.component != Component::segment_store;
       state_.last_upgrade = {reference_of(after), what.image_after};

@@ -51,6 +51,7 @@ std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool
         if (is_extra_step(action, before.find(*object), *object))
           return omission(*object, "a plain apply omits this step of the plan: " + action.what);
         if (!action.is<op::Change>() || !std::exchange(restarts[object], false)) continue;
+        if (object->node->component == Component::auto_recovery) continue;  // No client depends on it.
         const ComparedObject* first = std::exchange(latest[object->namespace_], object);
         if (first == nullptr || first->node->component == object->node->component) continue;
         if (has_order && first->node->component < object->node->component) continue;

@@ -16,6 +16,7 @@
 #include "operations/steps.h"
 #include "plan/group_stages.h"
 #include "plan/replacement.h"
+#include "plan/restart.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -34,7 +35,12 @@ enum class Stops : std::uint8_t {
 class PodChecks {
  public:
   PodChecks(const RolloutInput& input, const LiveState& live, std::vector<Blocker>& blockers)
-      : input_(input), live_(live), blockers_(blockers), before_(input.before), after_(input.after) {
+      : input_(input),
+        live_(live),
+        blockers_(blockers),
+        before_(input.before),
+        after_(input.after),
+        has_new_ca_(replaces_zookeeper_ca(input, live)) {
     for (const ObjectDifference& one : input.differences) {
       if (changes_field(one, "spec.template")) unwritten_templates_.insert(object_key(one.object));
     }
@@ -180,7 +186,8 @@ class PodChecks {
   void require_spare_server(const ComparedObject& set, Action& action) {
     constexpr std::int64_t kDefaultOfPravega = 3;
     Preconditions& required = action.preconditions;
-    required.asks_servers = true;
+    // A restarted server rejects the old CA and the others reject the new one, so the servers work again only after the last restart.
+    required.asks_servers = !has_new_ca_;
     if (is_bookies(set)) required.ensemble_size = ensemble_size(set).value_or(kDefaultOfPravega);
     if (!input_.state.empty()) required.needed_servers = needed_servers(set);
   }
@@ -266,6 +273,7 @@ class PodChecks {
   std::vector<Blocker>& blockers_;
   ObjectIndex before_;
   ObjectIndex after_;
+  bool has_new_ca_;
   std::optional<std::map<std::string, std::int64_t>> sizes_;  // By namespace and ledger path.
   std::set<std::string> unwritten_templates_;                 // The workloads whose new pod template no earlier action has written.
   std::optional<change::Volumes> volumes_;

@@ -91,11 +91,6 @@ class Replacement {
       stage.risk = Risk::irreversible;
       stage.notes.emplace_back(is_bookie_ ? "The bookie starts with empty volumes and a new bookie ID."
                                           : "The member starts with an empty volume and copies the data from the leader.");
-      if (accepts_loss_) {
-        stage.notes.emplace_back(
-            "With apache/bookkeeper, a damaged ledger can crash every bookie. Pause AutoRecovery first, as described under \"AutoRecovery "
-            "crashes the bookies\" in the manual.");
-      }
       admit_jobs(stage);
       const std::string_view purpose = !is_bookie_     ? "stops the plan unless the other members have a quorum"
                                        : accepts_loss_ ? "lists the ledgers that lose entries"

@@ -26,7 +26,7 @@ namespace {
 std::string restart_names() {
   std::vector<std::string> names;
   for (const ComponentRow& row : kComponents) {
-    if (row.has_pods()) names.emplace_back(row.restart_name);
+    if (row.is_server) names.emplace_back(row.restart_name);
   }
   const std::string last = names.back();
   names.pop_back();
@@ -47,6 +47,16 @@ bool has_new_issuer(const Change& change) { return change.before != nullptr && c
 bool has_new_names(const Change& change) {
   const auto is_changed = [&](std::string_view field) { return changes_field(*change.difference, field); };
   return change.before != nullptr && std::ranges::any_of(std::array{"spec.dnsNames", "spec.commonName", "spec.ipAddresses"}, is_changed);
+}
+
+bool only_adds_names(const Change& change) {
+  const Value::List& names = items(at(change.after->tree, {"spec", "dnsNames"}));
+  const auto remains = [&](const Value& name) { return std::ranges::count(names, name) > 0; };
+  const auto is_about_names = [](const FieldChange& field) {
+    return !field.path.starts_with("spec.") || is_at_or_below(field.path, "spec.dnsNames");
+  };
+  return std::ranges::all_of(change.difference->fields, is_about_names) &&
+         std::ranges::all_of(items(at(change.before->tree, {"spec", "dnsNames"})), remains);
 }
 
 std::string_view governing_service(const ComparedObject& set) { return at(set.tree, "spec").text_at("serviceName"); }
@@ -173,12 +183,29 @@ void find_restarts(const RolloutInput& input, RolloutState& state) {
   }
 }
 
+bool replaces_zookeeper_ca(const RolloutInput& input, const LiveState& live) {
+  const auto has_new_ca = [&](const ComparedObject& object) {
+    if (object.kind == "StatefulSet") {
+      const ComparedObject* set = live.find(object);
+      return set != nullptr && annotation_text(set->tree, kRestartAnnotation) == kRestartAwaitsCertificate;
+    }
+    return object.kind == "Certificate" && std::ranges::any_of(input.differences, [&](const ObjectDifference& one) {
+             return changes_field(one, "spec.issuerRef") && object_key(one.object) == object_key(object);
+           });
+  };
+  return std::ranges::any_of(input.after,
+                             [&](const ComparedObject& one) { return one.node->component == Component::zookeeper && has_new_ca(one); });
+}
+
 bool await_certificate(const Change& change, const RolloutState& state, Stage& stage) {
   if (change.after->kind != "Certificate" || (!has_new_issuer(change) && !has_new_names(change))) return false;
-  stage.risk = std::max(stage.risk, Risk::disruptive);
-  stage.notes.emplace_back(has_new_issuer(change) ? "Clients must trust both the old and the new CA before this stage. Connections between "
-                                                    "the servers can fail until all of them have restarted."
-                                                  : "The DNS names of the certificate change. Clients cannot connect by a removed name.");
+  if (has_new_issuer(change)) {
+    stage.disrupt(
+        "Clients must trust both the old and the new CA before this stage. Connections between the servers can fail until all of them have "
+        "restarted.");
+  } else if (!only_adds_names(change)) {
+    stage.disrupt("The DNS names of the certificate change. Clients cannot connect by a removed name.");
+  }
   auto position = stage.actions.begin();
   for (auto [entry, end] = state.certificate_users.equal_range(change.after); entry != end; ++entry) {
     const ComparedObject& user = *entry->second;
@@ -200,7 +227,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
   if (const std::string_view note = signing_key_note(workload, state.after, state.live); !note.empty()) stage.notes.emplace_back(note);
-  if (!restart.certificates.empty())
+  if (!restart.certificates.empty() && row_of(workload.node->component).is_server)
     stage.disrupt("Connections between the servers can fail until all of them have loaded the new certificate.");
   for (const ComparedObject* certificate : restart.certificates) {
     if (!state.changes.contains(certificate)) stage.actions.push_back(wait_for_certificate(*certificate));

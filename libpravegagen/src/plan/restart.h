@@ -20,6 +20,9 @@ void check_restart(const RolloutInput& input, Diagnostics& diagnostics);
 // Fills in state.restarts. It requires state.changes and the final state.gone.
 void find_restarts(const RolloutInput& input, RolloutState& state);
 
+// Whether the plan, or an interrupted one, gives ZooKeeper a certificate from another issuer.
+[[nodiscard]] bool replaces_zookeeper_ca(const RolloutInput& input, const LiveState& live);
+
 // If the change makes cert-manager issue a certificate with another CA or other names, adds the wait for it and returns true.
 bool await_certificate(const Change& change, const RolloutState& state, Stage& stage);
 

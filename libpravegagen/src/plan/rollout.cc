@@ -16,6 +16,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/abandonment.h"
+#include "plan/auto_recovery.h"
 #include "plan/bookie_heirs.h"
 #include "plan/bookie_removal.h"
 #include "plan/continuation.h"
@@ -91,12 +92,14 @@ class RolloutPlanner {
     finish_removals();
     for (const ComponentRow& row : kComponents) {
       const Component component = row.component;
-      if (component == Component::pravega) continue;  // Monitoring follows the servers that change after their clients.
+      // These two follow the servers that change after their clients.
+      if (component == Component::auto_recovery || component == Component::pravega) continue;
       add_turn(component, false);
       if (component == Component::bookie) state_.out.stages.insert(state_.out.stages.end(), after_bookies.begin(), after_bookies.end());
     }
     add_turn(Component::segment_store, true);
     add_turn(Component::bookie, true);
+    add_auto_recovery();
     add_turn(Component::pravega, false);
     remove_bookies();  // Departing bookies are clients of ZooKeeper too.
     add_turn(Component::zookeeper, true);
@@ -125,7 +128,8 @@ class RolloutPlanner {
         change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
       }
       state_.changes.emplace(&after, change);
-      state_.is_installing = state_.is_installing || (before == nullptr && is_workload(after));
+      state_.is_installing =
+          state_.is_installing || (before == nullptr && is_workload(after) && after.node->component != Component::auto_recovery);
       if (after.node->role == Role::size_job) {
         group.has_size_job = true;
       } else {
@@ -150,18 +154,19 @@ class RolloutPlanner {
   }
 
   void add_turn(Component component, bool follows_clients) {
-    for (const Group& group : groups_) {
+    for (Group& group : groups_) {
       if (group.component != component || group.follows_clients != follows_clients) continue;
       // A zone in the middle of a rollout can have all of its pods ready for a moment, so it finishes before another zone starts.
       if (component == Component::bookie && (!group.workloads.empty() || continues_expansion(group, state_))) {
         for (const ComparedObject* set : state_.made_of.at(group.origin)) {
-          if (is_workload(*set) && state_.live.is_between_revisions(*set)) finish_rollout(*set);
+          if (set->kind == "StatefulSet" && state_.live.is_between_revisions(*set)) finish_rollout(*set);
         }
       }
       for (const Change& change : group.workloads) {
         const bool keeps_size = change.before != nullptr && replicas_of(*change.before) == replicas_of(*change.after);
         if (component == Component::zookeeper && keeps_size && !state_.live.is_stalled(*change.after)) finish_members(*change.after);
       }
+      if (component == Component::bookie && replaces_embedded_recovery(group, state_)) start_auto_recovery(group);
       add_group(group, state_);
     }
     std::vector<const ComparedObject*> workloads;
@@ -174,6 +179,32 @@ class RolloutPlanner {
       if (component == Component::zookeeper) finish_members(*workload);
       add_restart(*workload, state_);
     }
+  }
+
+  // A new auditor does not wait for lostBookieRecoveryDelay, so AutoRecovery restarts after all bookies.
+  void add_auto_recovery() {
+    const std::size_t first = state_.out.stages.size();
+    add_turn(Component::auto_recovery, false);
+    skip_recovery_waits(first, state_);
+  }
+
+  // Both kinds of AutoRecovery share their election and their locks, so they can run at the same time.
+  void start_auto_recovery(Group& bookies) {
+    const ComparedObject& workload = *rendered_auto_recovery(bookies, state_);
+    keep_embedded_recovery(bookies, state_);
+    const std::size_t first = state_.out.stages.size();
+    if (const auto place = group_places_.find({Component::auto_recovery, bookies.origin}); place != group_places_.end()) {
+      Group& group = groups_[place->second];
+      add_group(group, state_);
+      group.supports.clear();
+      group.workloads.clear();
+    }
+    if (state_.changed.insert(&workload).second)
+      add_gate(workload, replicas_of(workload), state_.out.stages.emplace_back(wait_stage(workload, "Wait for ")));
+    state_.out.stages.back().notes.emplace_back(
+        "The bookies keep their embedded AutoRecovery until this pod has started. If it cannot start, --accept=missing-pods continues "
+        "without it.");
+    skip_recovery_waits(first, state_);
   }
 
   // If an upgrade fails, its earlier stages are rolled back too. After its last stage has succeeded, a rollback would be a downgrade.
@@ -314,7 +345,8 @@ class RolloutPlanner {
     // A restart has its own checks, and it can be the fix for pods that are not ready.
     const bool only_restarts = state_.restarts.contains(&workload) && !state_.live.is_between_revisions(workload);
     if (state.empty() || only_restarts || !state_.changed.insert(&workload).second) return;
-    if (!delays_others(workload, state_) && !is_resizing(workload)) {
+    const bool has_clients = workload.node->component != Component::auto_recovery;
+    if (!has_clients || (!delays_others(workload, state_) && !is_resizing(workload))) {
       state_.late_waits.push_back(&workload);
       return;
     }

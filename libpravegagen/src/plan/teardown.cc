@@ -45,6 +45,7 @@ class TeardownPlanner {
     }
     if (input_.delete_data) check_other_clusters();
     stop(clients_of(Component::bookie), "Stop the segment stores and controllers; clients can no longer connect");
+    stop({Component::auto_recovery}, "Stop AutoRecovery");
     stop({Component::bookie}, "Stop the bookies");
     if (input_.delete_data) remove_metadata();
     stop({Component::zookeeper}, "Stop ZooKeeper");
@@ -87,7 +88,8 @@ class TeardownPlanner {
     Stage stage;
     stage.title = std::move(title);
     stage.component = components.size() == 1 ? component_text(components.front()) : std::string_view();
-    stage.disrupt("These servers stop, and their clients lose their connections.");
+    stage.disrupt(row_of(components.front()).is_server ? "These servers stop, and their clients lose their connections."
+                                                       : "The ledgers of a lost bookie are no longer re-replicated.");
     const auto is_one = [&](const ComparedObject& object) {
       return std::find(components.begin(), components.end(), object.node->component) != components.end();
     };

@@ -108,7 +108,7 @@ class Linker {
     } else if (parse_addresses(*uri).size() == 1) {
       const std::string name = "*." + host_of(target.headless, from.namespace_, domain_);
       report(Severity::warning, Code::single_zookeeper_address, from, kPath,
-             "the servers know only one address of ZooKeeper, so one unresponsive member can end their sessions, which restarts bookies",
+             "the servers know only one address of ZooKeeper, so one unresponsive member can end their sessions",
              (is_certified ? "" : "add the name " + name + " to ZooKeeper's certificate, and then ") +
                  set_hint_at(kPath, yaml_string(members)));
     }

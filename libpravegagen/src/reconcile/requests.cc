@@ -61,7 +61,7 @@ void add_pending_requests(const Value& resource, const Value& requests, std::vec
   const bool has_new_secrets = !pending("secrets").empty() && !handled.text_at("secrets").empty();
   if (std::erase(named, "true") > 0 || has_new_secrets || !pending("triggerRollingRestart").empty()) {
     for (const ComponentRow& row : kComponents) {
-      if (row.has_pods() && row.owner_kind == resource.text_at("kind")) named.emplace_back(row.restart_name);
+      if (row.is_server && row.owner_kind == resource.text_at("kind")) named.emplace_back(row.restart_name);
     }
   }
   for (const std::string& component : named) restart.push_back(concat({component, "/", metadata_text(resource, "name")}));

@@ -198,6 +198,8 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   offer("bookkeeper.write.outstanding.bytes.max", 32 * kMebi);
   // Only this timeout replaces a bookie that stops responding. By default, writes wait or queue in memory for 60 seconds.
   offer("bookkeeper.write.timeout.milliseconds", 10000);
+  // The pause before a retry of a ZooKeeper request reaches 31 times this value. By default, it outlasts a lost quorum by minutes.
+  offer("pravegaservice.zk.connect.retries.interval.milliseconds", kZookeeperRetryMilliseconds);
   // Writes to a container pause until it has recovered. By default, a segment store recovers two at a time.
   offer("pravegaservice.container.parallelStarts", 4);
   // By default, a recovery waits 2 seconds for an unreachable bookie in each batch of 64 entries, and 30 seconds in the last one. Only the

@@ -13,6 +13,8 @@
 
 namespace pvg::hardened {
 
+inline constexpr std::int64_t kZookeeperRetryMilliseconds = 300;
+
 // Adds the journal, entry log and garbage collection settings to the variables of the bookies.
 void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables);
 

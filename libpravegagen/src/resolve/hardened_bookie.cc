@@ -12,6 +12,7 @@
 #include "model/scripts.h"
 #include "resolve/derived_settings.h"
 #include "resolve/hardened.h"
+#include "resolve/hardened_auto_recovery.h"
 #include "resolve/hardened_metrics.h"
 #include "resolve/hardened_racks.h"
 #include "resolve/hardened_tls.h"
@@ -102,7 +103,7 @@ void say_what_images_say(const TextMap& options, TextMap& data) {
   data.emplace("BK_httpServerClass", "org.apache.bookkeeper.http.vertx.VertxHttpServer");
 }
 
-// `data` is what TLS has put there, `tls_options` likewise for the JVM.
+// `data` has the settings for TLS and for the place of AutoRecovery, and `tls_options` are JVM options.
 TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptions& jvm, const memory::Plan& plan, const TextMap& ledgers,
                     TextMap data, TextList tls_options, WorkloadModel& workload) {
   const BookkeeperClusterSpec& spec = resource.spec;
@@ -128,7 +129,7 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   if (!jvm.gc_logging_opts->empty()) data.set("BOOKIE_GC_LOGGING_OPTS", join(*jvm.gc_logging_opts, " "));
   data.merge(ledgers);
   const bool recovers = spec.auto_recovery.value_or(true);
-  data.set("BK_autoRecoveryDaemonEnabled", recovers ? "true" : "false");
+  data.set(kEmbeddedAutoRecovery, recovers && !data.contains(kSeparateAutoRecovery) ? "true" : "false");
   // Ten minutes: a node that is drained or restarted must not set off the copying of its ledgers.
   if (recovers) data.set(kRecoveryDelay, kRecoveryDelaySeconds);
   for (const auto& [key, value] : value_or_empty(spec.options)) {
@@ -270,12 +271,14 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   const memory::Plan plan = memory::plan(memory::kBookie, memory::sizes_in(jvm), memory::limit_in(resources));
   workload.pass_through.resources = memory::resources(resources, plan, "500m", "2");
   model.headless_service = names::bookie_headless(resource.name, value_or_empty(spec.headless_svc_name_suffix));
-  TextMap tls_settings;
+  TextMap settings;
+  const bool separates_recovery = hardened::separates_auto_recovery(resource, program);
+  if (separates_recovery) settings.set(kSeparateAutoRecovery, "true");
   TextList tls_options;
-  hardened::resolve_tls(resource, links, platform, model, tls_settings, tls_options);
-  model.config = {names::bookie(resource.name), workload.labels.object,
-                  config_data(resource, jvm, plan, ledger_variables(resource, links, program), std::move(tls_settings),
-                              std::move(tls_options), workload)};
+  hardened::resolve_tls(resource, links, platform, model, settings, tls_options);
+  model.config = {
+      names::bookie(resource.name), workload.labels.object,
+      config_data(resource, jvm, plan, ledger_variables(resource, links, program), std::move(settings), std::move(tls_options), workload)};
   // A bookie reads the delay once in the cluster's life; from then on it is in ZooKeeper, where `plan` changes it.
   TextMap rolling = model.config.data;
   if (option(rolling, kRecoveryDelay)) rolling.set(kRecoveryDelay, kRecoveryDelaySeconds);
@@ -295,6 +298,7 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   detail::add_text_volumes(options, {From::config_map, From::host_path, From::empty_dir}, model.text_volumes);
   detail::add_text_mounts(options, {From::host_path, From::empty_dir, From::config_map}, model.mounts);
   hardened::give_way(model.text_volumes, model.mounts, workload);
+  if (separates_recovery) model.auto_recovery = hardened::auto_recovery_workload(resource, platform, model);
   if (hardened::is_rack_aware(resource)) return hardened::split_by_zone(resource, platform, std::move(model));
   // A list in braces would copy it.
   std::vector<BookieModel> sets;

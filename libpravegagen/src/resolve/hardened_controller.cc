@@ -39,20 +39,8 @@ TextMap controller_data(const PravegaResource& resource, const memory::Plan& pla
   data.set("JAVA_OPTS", start_script_text(java_options(resource.name, memory::with_sizes(jvm, plan, memory::kController), {&options})));
   data.set("REST_SERVER_PORT", std::to_string(kControllerRestPort));
   data.set("TLS_ENABLED", detail::yes_or_no(controller_has_tls(spec)));
+  data.set("ZK_RETRY_SLEEP_MS", std::to_string(kZookeeperRetryMilliseconds));
   return data;
-}
-
-// By default, Kubernetes waits five minutes before it replaces a pod on a failed node. Without a controller, no segment container moves.
-Value leave_failed_nodes(Value::List tolerations) {
-  for (const std::string_view taint : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
-    const auto decides = [&](const Value& one) {
-      return (one.text_at("key").empty() || one.text_at("key") == taint) &&
-             (one.text_at("effect").empty() || one.text_at("effect") == "NoExecute");
-    };
-    if (std::ranges::any_of(tolerations, decides)) continue;
-    tolerations.push_back(Value::map({{"effect", "NoExecute"}, {"key", taint}, {"operator", "Exists"}, {"tolerationSeconds", 20}}));
-  }
-  return Value(std::move(tolerations));
 }
 
 void harden_controller_placement(const PravegaSpec& pravega, const Platform& platform, WorkloadModel& workload) {
@@ -72,7 +60,8 @@ void harden_controller_placement(const PravegaSpec& pravega, const Platform& pla
   for (Value& constraint : spread) constraint.set("matchLabelKeys", Value::list({"pod-template-hash"}));
   user.topology_spread_constraints = Value(std::move(spread));
   user.tolerations = pass_through(pravega.controller_pod_tolerations, "[]Toleration");
-  if (patch.find("tolerations") == nullptr) user.tolerations = leave_failed_nodes(items(user.tolerations));
+  // Without a controller, no segment container moves.
+  if (patch.find("tolerations") == nullptr) user.tolerations = placement::leave_failed_nodes(items(user.tolerations));
 }
 
 void harden_controller_pod(const PravegaResource& resource, const Platform& platform, WorkloadModel& workload) {

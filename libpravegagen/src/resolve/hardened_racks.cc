@@ -82,6 +82,7 @@ std::vector<BookieModel> split_by_zone(const BookkeeperResource& resource, const
     workload.zone = zone;
     set.shares_objects = i > 0;
     if (i > 0) workload.certificate.reset();
+    if (i > 0) set.auto_recovery.reset();
     out.push_back(std::move(set));
   }
   return out;

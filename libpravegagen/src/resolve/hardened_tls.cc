@@ -178,6 +178,10 @@ void resolve_tls(const ZookeeperResource& resource, const Platform& platform, Zo
   model.workload.certificate =
       certificate(platform, stores.secret, resource.namespace_, {model.client.name, model.headless.name, "*." + model.headless.name});
   model.workload.certificate->client_too = true;
+  // Apache Curator connects by IP address, so a client verifies the result of a reverse lookup. That can be a name under any Service.
+  if (resource.namespace_.empty()) return;
+  for (const std::string& service : {model.client.name, model.admin_server.name})
+    model.workload.certificate->dns_names.push_back(names::service_domain("*." + service, resource.namespace_, platform.cluster_domain));
 }
 
 void resolve_tls(const BookkeeperResource& resource, const BookkeeperLinks& links, const Platform& platform, BookieModel& model,

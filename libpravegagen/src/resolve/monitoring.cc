@@ -161,6 +161,9 @@ void Resolver::add_pod_monitors() {
     // The label that tells a set of a zone from the others is not in what they have in common.
     out_.pod_monitors.push_back(pod_monitor(Component::bookie, set.workload, names::bookie(resource.name), "http", "/metrics"));
     out_.pod_monitors.back().names_no_format = true;
+    if (!set.auto_recovery) continue;
+    out_.pod_monitors.push_back(pod_monitor(Component::auto_recovery, *set.auto_recovery, set.auto_recovery->name, "http", "/metrics"));
+    out_.pod_monitors.back().names_no_format = true;
   }
   const auto add = [&](Component component, const WorkloadModel& workload, const EffectiveSettings& settings) {
     out_.pod_monitors.push_back(pod_monitor(component, workload, workload.name, names::kRestPort, "/prometheus"));
@@ -186,6 +189,10 @@ void Resolver::add_all_alerts() {
     const WorkloadModel& workload = sets_of(program_.bookkeeper[i]).front()->workload;
     out_.alerts.push_back({object(Component::bookie, workload, names::bookie_alerts(cluster), labels(App::bookkeeper, cluster)),
                            {alert_group("bookie", monitoring::bookie_alerts(), bookie_facts(i))}});
+    if (const std::optional<WorkloadModel>& recovery = sets_of(program_.bookkeeper[i]).front()->auto_recovery) {
+      const Facts facts = monitoring::auto_recovery_facts(*recovery, cluster, settings_.bookies[i]);
+      out_.alerts.back().groups.push_back(alert_group("autorecovery", {}, facts));
+    }
   }
   for (std::size_t i = 0; i < program_.pravega.size(); ++i) {
     const std::string& cluster = program_.pravega[i].name;

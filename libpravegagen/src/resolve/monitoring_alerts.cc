@@ -146,13 +146,13 @@ constexpr AlertRow kBookie[] = {
      "bookie exits when it is full."},
     // Workers try as long as the auditor's list has a ledger on it, each ledger once in five minutes at least. A new auditor does not
     // wait for lostBookieRecoveryDelay, so a rolling restart has them try for a while.
-    {"BookieUnderReplicated", "sum(increase(replication_replication_worker_rereplicate_count{[[auditor]]}[10m])) > 0", "20m", kWarning,
-     "BookKeeper [[cluster]] has under-replicated ledgers",
+    {"BookieUnderReplicated", "sum(increase([[recovery_prefix]]replication_worker_rereplicate_count{[[auditor]]}[10m])) > 0", "20m",
+     kWarning, "BookKeeper [[cluster]] has under-replicated ledgers",
      "Auto-recovery made {{ printf \"%.0f\" $value }} attempts to re-replicate ledgers in the last 10 minutes. Do not remove a bookie "
      "until `bookkeeper shell listunderreplicated` lists no ledgers."},
     {"BookieEntriesUnreadable",
-     "sum(increase(replication_replication_worker_rereplicate_count{[[auditor]],success=\"false\"}[15m])) > 0 unless "
-     "sum(increase(replication_replication_worker_rereplicate_count{[[auditor]],success=\"true\"}[15m])) > 0",
+     "sum(increase([[recovery_prefix]]replication_worker_rereplicate_count{[[auditor]],success=\"false\"}[15m])) > 0 unless "
+     "sum(increase([[recovery_prefix]]replication_worker_rereplicate_count{[[auditor]],success=\"true\"}[15m])) > 0",
      "30m", kCritical, "BookKeeper [[cluster]] cannot re-replicate ledgers",
      "All {{ printf \"%.0f\" $value }} attempts to re-replicate ledgers in the last 15 minutes failed. Restore any missing bookies with "
      "their volumes, because they may have the only replica. If all bookies are up, add a bookie."},

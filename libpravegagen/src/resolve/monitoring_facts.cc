@@ -72,7 +72,7 @@ Facts common(const WorkloadModel& workload, const EffectiveSettings& settings, s
   facts.set("unless_new", "unless time() - min(" + kind + "_created{" + within(workload, identity.matcher) + "}) < 900");
   facts.set("pods", within(workload, label("pod", "=~", identity.pods)));
   facts.set("container", facts.at("pods") + "," + label("container", "=", identity.container));
-  facts.set("budget", within(workload, label("poddisruptionbudget", "=", workload.budget.name)));
+  if (!workload.budget.name.empty()) facts.set("budget", within(workload, label("poddisruptionbudget", "=", workload.budget.name)));
   facts.set("budget_name", workload.budget.name);
   facts.set("allowed", text(workload.budget.max_unavailable));
   if (workload.certificate) facts.set("certificate", workload.certificate->secret);
@@ -191,7 +191,11 @@ Facts facts_of(const std::vector<const BookieModel*>& sets, std::string_view clu
                                            [](const MountModel& mount) { return mount.volume.starts_with(kLedgerDirectories.claim); });
     facts.set("ledger_directories", text(directories));
   }
-  if (settings.has_auto_recovery && settings.exports_prometheus) facts.set("auditor", facts.at("series"));
+  if (settings.exports_prometheus && (first.auto_recovery || settings.has_auto_recovery)) {
+    // Inside a bookie, the metrics of AutoRecovery have a prefix.
+    facts.set("recovery_prefix", first.auto_recovery ? "" : "replication_");
+    facts.set("auditor", (first.auto_recovery ? auto_recovery_facts(*first.auto_recovery, cluster, settings) : facts).at("series"));
+  }
   for (const Directories* kind : {&kLedgerDirectories, &kJournalDirectories, &kIndexDirectories}) {
     add_directory_claims(first, *kind, pattern, facts);
   }
@@ -199,6 +203,15 @@ Facts facts_of(const std::vector<const BookieModel*>& sets, std::string_view clu
   facts.set("read_only_percent", text(percent));
   facts.set("disk_warning_percent", text(std::max<std::int64_t>(1, percent - kDiskMargin)));
   if (ledgers != nullptr) add_quorums(*ledgers, bookies, facts);
+  return facts;
+}
+
+Facts auto_recovery_facts(const WorkloadModel& workload, std::string_view cluster, const EffectiveSettings& bookies) {
+  Facts facts = common(workload, {}, workload.replicas,
+                       {"AutoRecovery", "AutoRecovery pods", cluster, names::kAutoRecoveryContainer, kDeploymentReady,
+                        label("deployment", "=", workload.name), names::deployment_pods_pattern(workload.name)});
+  if (bookies.exports_prometheus) facts.set("series", facts.at("pods"));
+  facts.set("meaning", "Clients are not affected, but the ledgers of a lost bookie are not re-replicated.");
   return facts;
 }
 

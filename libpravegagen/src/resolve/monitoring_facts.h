@@ -21,6 +21,7 @@ using Facts = TextMap;
 // The facts cover all StatefulSets of a BookkeeperCluster. `ledgers` is null if the input lacks the cluster that writes to the bookies.
 [[nodiscard]] Facts facts_of(const std::vector<const BookieModel*>& sets, std::string_view cluster, const EffectiveSettings& settings,
                              const LedgerModel* ledgers);
+[[nodiscard]] Facts auto_recovery_facts(const WorkloadModel& workload, std::string_view cluster, const EffectiveSettings& bookies);
 [[nodiscard]] Facts facts_of(const SegmentStoreModel& model, std::string_view cluster, const EffectiveSettings& settings);
 [[nodiscard]] Facts facts_of(const ControllerModel& model, std::string_view cluster, const EffectiveSettings& settings);
 

@@ -48,7 +48,7 @@ constexpr PanelRow kBookiePanels[] = {
     {"Write throughput", "Bps", "sum by (pod) (rate(bookie_WRITE_BYTES{[[series]]}[$__rate_interval]))", kPod},
     {"Read throughput", "Bps", "sum by (pod) (rate(bookie_READ_BYTES{[[series]]}[$__rate_interval]))", kPod},
     {"Under-replicated ledgers found in the last hour", "short",
-     "sum(increase(replication_auditor_NUM_UNDER_REPLICATED_LEDGERS_sum{[[auditor]],success=\"true\"}[1h]))", "ledgers"},
+     "sum(increase([[recovery_prefix]]auditor_NUM_UNDER_REPLICATED_LEDGERS_sum{[[auditor]],success=\"true\"}[1h]))", "ledgers"},
     {"Ledger volume usage", "percentunit",
      "1 - kubelet_volume_stats_available_bytes{[[ledger_claims]]} / "
      "kubelet_volume_stats_capacity_bytes{[[ledger_claims]]}",

@@ -145,7 +145,7 @@ void add_storage(const PravegaSpec& pravega, Rules& egress) {
 // A policy of a workload's own pods, which may always look names up.
 NetworkPolicyModel& policy_of(WorkloadModel& workload) {
   NetworkPolicyModel& policy = workload.network_policy.emplace();
-  policy.name = names::network_policy(workload.budget.name);
+  policy.name = names::network_policy(workload.budget.name.empty() ? workload.name : workload.budget.name);
   policy.egress.push_back(dns());
   return policy;
 }
@@ -170,6 +170,7 @@ class Network {
     for (std::size_t b = 0; b < program_.bookkeeper.size(); ++b) {
       if (links_.bookkeeper[b].zookeeper != resource) continue;
       clients.push_back(pods(bookies(b), here));
+      if (first_set(b).auto_recovery) clients.push_back(pods(*first_set(b).auto_recovery, here));
       add_job(names::kBookieCopiesJob, bookies(b).namespace_, here, clients);
       add_job(names::kBookieDecommissionJob, bookies(b).namespace_, here, clients);
     }
@@ -198,6 +199,7 @@ class Network {
     WorkloadModel& workload = model.workload;
     const std::string_view here = workload.namespace_;
     Peers clients = {pods(workload, here)};
+    if (model.auto_recovery) clients.push_back(pods(*model.auto_recovery, here));
     for (std::size_t p = 0; p < program_.pravega.size(); ++p) {
       if (links_.pravega[p].bookkeeper == &resource) {
         clients.push_back(pods(model_.pravega[p].segment_store.workload, here));
@@ -213,6 +215,12 @@ class Network {
     policy.egress.push_back({{pods(workload, here)}, {tcp(model.port)}});
     add_zookeeper(links_.bookkeeper[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
     add_metrics_sink(resource.spec.metrics, policy.egress);
+    if (!model.auto_recovery) return;
+
+    // AutoRecovery makes the same connections as a bookie, and only Prometheus connects to it.
+    NetworkPolicyModel& recovery = policy_of(*model.auto_recovery);
+    recovery.egress = policy.egress;
+    if (is_scraped(resource.spec.metrics)) add_scrapers(any_prometheus(), model.http_port.value_or(0), recovery.ingress);
   }
 
   void segment_store(std::size_t i) {

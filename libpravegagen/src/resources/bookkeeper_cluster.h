@@ -65,8 +65,14 @@ struct BookkeeperClusterSpec {
   std::optional<MetricsSpec> metrics;
   std::optional<BookkeeperTls> tls;
   std::optional<RackAwareness> rack_awareness;
-  std::optional<Value> pod_template;  // partial PodTemplateSpec
+  std::optional<Value> pod_template;                // partial PodTemplateSpec
+  std::optional<Value> auto_recovery_resources;     // ResourceRequirements
+  std::optional<Value> auto_recovery_pod_template;  // partial PodTemplateSpec
 };
+
+// The bookies' ConfigMap has this variable if AutoRecovery is enabled, but does not run inside the bookies.
+inline constexpr std::string_view kSeparateAutoRecovery = "SEPARATE_AUTORECOVERY";
+inline constexpr std::string_view kEmbeddedAutoRecovery = "BK_autoRecoveryDaemonEnabled";
 
 template <>
 const Table& table_of<BookkeeperImageSpec>();

@@ -146,12 +146,14 @@ const Table& table_of<BookkeeperClusterSpec>() {
            .alias = "maxUnavailableReplicas"}),
       field<&Spec::storage>("storage",
                             {.doc = "PersistentVolumeClaims of each bookie: ledger, journal and index.", .operator_default = "{}"}),
-      field<&Spec::auto_recovery>("autoRecovery",
-                                  {.doc = "Enables BookKeeper AutoRecovery, which re-replicates the ledgers of a failed bookie to the "
-                                          "other bookies. Recovery starts after the delay in the `lostBookieRecoveryDelay` option, so a "
-                                          "short outage does not trigger it. For a new cluster, the default delay is 600 seconds.\n"
-                                          "In operator mode the default delay is 60 seconds, so a node drain can trigger recovery.",
-                                   .operator_default = "true"}),
+      field<&Spec::auto_recovery>(
+          "autoRecovery",
+          {.doc = "Enables BookKeeper AutoRecovery, which re-replicates the ledgers of a failed bookie to the "
+                  "other bookies. Recovery starts after the delay in the `lostBookieRecoveryDelay` option, so a "
+                  "short outage does not trigger it. For a new cluster, the default delay is 600 seconds. "
+                  "AutoRecovery runs in its own Deployment, unless you set the option `autoRecoveryDaemonEnabled`.\n"
+                  "In operator mode it runs inside the bookies, and the default delay is 60 seconds, so a node drain can trigger recovery.",
+           .operator_default = "true"}),
       field<&Spec::service_account_name>("serviceAccountName",
                                          {.doc = "Name of an existing ServiceAccount for the bookie pods.\n"
                                                  "In operator mode the default is the namespace's `default` ServiceAccount.",
@@ -275,6 +277,18 @@ const Table& table_of<BookkeeperClusterSpec>() {
                                          "container is named `bookie`. You cannot override selector labels.",
                                   .kubernetes = "partial PodTemplateSpec",
                                   .extension = true}),
+      field<&Spec::auto_recovery_resources>("autoRecoveryResources",
+                                            {.doc = "CPU and memory requests and limits of the AutoRecovery container. The heap and the "
+                                                    "direct memory each get a third of the memory limit.",
+                                             .kubernetes = "ResourceRequirements",
+                                             .default_note = "requests of 50m CPU and 384Mi memory, limits of 1 CPU and 384Mi memory",
+                                             .extension = true}),
+      field<&Spec::auto_recovery_pod_template>(
+          "autoRecoveryPodTemplate",
+          {.doc = "Overrides for the AutoRecovery pod template, applied as a strategic merge patch. That pod starts as a copy of a bookie "
+                  "pod, without its PVCs, sidecars and pod anti-affinity. The main container is named `autorecovery`.",
+           .kubernetes = "partial PodTemplateSpec",
+           .extension = true}),
   };
   static constexpr NameHint kHints[] = {
       {"securityContext", "use podTemplate.spec.securityContext; in operator mode, use runAsPrivilegedUser: false to run as user 1000"},

@@ -12,7 +12,7 @@
 namespace pvg {
 
 // Objects of the same role are rendered in this order. The last component has the objects that belong to a PravegaCluster as a whole.
-enum class Component : std::uint8_t { zookeeper, bookie, long_term_storage, segment_store, controller, pravega };
+enum class Component : std::uint8_t { zookeeper, bookie, auto_recovery, long_term_storage, segment_store, controller, pravega };
 
 class ComponentSet {
  public:
@@ -34,11 +34,12 @@ struct ComponentRow {
   std::string_view key;             // The name in JSON results, overlays and file names.
   std::string_view title;           // The name in plans.
   std::string_view restart_name;    // The value of --restart. It is empty if the component has no pods, like the next three.
-  std::string_view container;       // The server's container.
+  std::string_view container;       // The main container.
   std::string_view label;           // The value of the label `component`. ZooKeeper's pods lack it.
   std::string_view upgrade_reason;  // The reason of the condition Upgrading, as the upstream operators write it.
   int wave;                         // The sync wave of its workloads, without the additional waves of zones.
   ComponentSet needs;               // The servers without which its pods cannot start.
+  bool is_server;                   // Clients depend on it, so rules check its configuration and the operators count its pods.
 
   [[nodiscard]] constexpr bool has_pods() const { return !container.empty(); }
 };
@@ -46,16 +47,18 @@ struct ComponentRow {
 // Plans create and change the components in this order.
 // clang-format off
 inline constexpr auto kComponents = std::to_array<ComponentRow>({
-    {Component::long_term_storage, "PravegaCluster", "longTermStorage", "long-term storage", "", "", "", "", 5, {}},
+    {Component::long_term_storage, "PravegaCluster", "longTermStorage", "long-term storage", "", "", "", "", 5, {}, false},
     {Component::zookeeper, "ZookeeperCluster", "zookeeper", "ZooKeeper members", "zookeeper",
-     names::kZookeeperContainer, "", "Updating Zookeeper", 2, {}},
+     names::kZookeeperContainer, "", "Updating Zookeeper", 2, {}, true},
     {Component::bookie, "BookkeeperCluster", "bookie", "bookies", "bookie",
-     names::kBookieContainer, "bookie", "Updating Bookkeeper", 3, {Component::zookeeper}},
+     names::kBookieContainer, "bookie", "Updating Bookkeeper", 3, {Component::zookeeper}, true},
     {Component::segment_store, "PravegaCluster", "segmentStore", "segment stores", "segment-store",
-     names::kSegmentStoreContainer, "pravega-segmentstore", "Updating Segmentstore", 4, {Component::zookeeper, Component::bookie}},
+     names::kSegmentStoreContainer, "pravega-segmentstore", "Updating Segmentstore", 4, {Component::zookeeper, Component::bookie}, true},
     {Component::controller, "PravegaCluster", "controller", "controllers", "controller",
-     names::kControllerContainer, "pravega-controller", "Updating Controller", 5, {Component::zookeeper, Component::bookie}},
-    {Component::pravega, "PravegaCluster", "pravega", "monitoring objects", "", "", "", "", 5, {}},
+     names::kControllerContainer, "pravega-controller", "Updating Controller", 5, {Component::zookeeper, Component::bookie}, true},
+    {Component::auto_recovery, "BookkeeperCluster", "autoRecovery", "AutoRecovery", "bookie",
+     names::kAutoRecoveryContainer, "autorecovery", "Updating Bookkeeper", 5, {Component::zookeeper}, false},
+    {Component::pravega, "PravegaCluster", "pravega", "monitoring objects", "", "", "", "", 5, {}, false},
 });
 // clang-format on
 static_assert(kComponents.size() == static_cast<std::size_t>(Component::pravega) + 1, "Each component needs a row.");
@@ -75,7 +78,8 @@ static_assert(kComponents.size() == static_cast<std::size_t>(Component::pravega)
 [[nodiscard]] constexpr std::string_view component_text(Component component) { return row_of(component).key; }
 
 [[nodiscard]] constexpr bool is_server_container(std::string_view name) {
-  return find_component(&ComponentRow::container, name) != nullptr;
+  const ComponentRow* row = find_component(&ComponentRow::container, name);
+  return row != nullptr && row->is_server;
 }
 
 // Returns the component of a pod or workload from its owner's kind and its label `component`, or nullptr.

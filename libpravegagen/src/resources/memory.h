@@ -30,6 +30,8 @@ inline constexpr Shape kSegmentStore = {25, 50, 4096 * kMebi, 512 * kMebi};
 inline constexpr Shape kController = {50, 25, kGibi, 128 * kMebi};
 // The image's own default, 1 GB of heap and 2 GB of direct memory, in a container that is a quarter larger.
 inline constexpr Shape kBookie = {25, 50, 4096 * kMebi};
+// The worker copies ten entries at a time.
+inline constexpr Shape kAutoRecovery = {33, 33, 384 * kMebi};
 // The JVM and the page buffers have the other half.
 inline constexpr Shape kZookeeper = {50, 1, 2048 * kMebi};
 

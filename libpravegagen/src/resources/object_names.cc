@@ -21,6 +21,7 @@ std::string segment_store_headless(std::string_view cluster, std::string_view su
 
 std::string bookie(std::string_view cluster) { return joined(cluster, "bookie"); }
 std::string bookie_zone(std::string_view cluster, std::string_view zone) { return joined(bookie(cluster), zone); }
+std::string auto_recovery(std::string_view cluster) { return joined(cluster, "autorecovery"); }
 std::string bookie_topology(std::string_view cluster) { return joined(cluster, "bookie-topology"); }
 std::string bookie_headless(std::string_view cluster, std::string_view suffix) { return joined(cluster, suffix); }
 std::string migrated_bookie_config(std::string_view cluster) { return joined(cluster, "configmap"); }

@@ -22,6 +22,7 @@ namespace pvg::names {
 // BookkeeperCluster (bookkeeper-operator pkg/util/bookkeepercluster.go).
 [[nodiscard]] std::string bookie(std::string_view cluster);                              // StatefulSet, ConfigMap, budget
 [[nodiscard]] std::string bookie_zone(std::string_view cluster, std::string_view zone);  // the set of one zone
+[[nodiscard]] std::string auto_recovery(std::string_view cluster);
 [[nodiscard]] std::string bookie_topology(std::string_view cluster);
 [[nodiscard]] std::string bookie_headless(std::string_view cluster, std::string_view suffix);
 inline constexpr std::string_view kBookieHeadlessSuffix = "bookie-headless";  // unless another is given
@@ -76,6 +77,7 @@ inline constexpr std::string_view kRestPort = "rest";
 inline constexpr std::string_view kControllerContainer = "pravega-controller";
 inline constexpr std::string_view kSegmentStoreContainer = "pravega-segmentstore";
 inline constexpr std::string_view kBookieContainer = "bookie";
+inline constexpr std::string_view kAutoRecoveryContainer = "autorecovery";
 inline constexpr std::string_view kZookeeperContainer = "zookeeper";
 
 // The volume of segment stores that long-term storage in a file system is on.

@@ -45,7 +45,8 @@ std::string elsewhere(std::string_view name, const Scope& scope) {
 // The paths at which the pod template overrides in a table, or in a table one level below it, accept a member of a pod template.
 void add_template_paths(const Table& table, const FieldPath& path, std::string_view member, int depth, std::vector<std::string>& paths) {
   for (const Field& row : table.fields) {
-    if (row.facts.kubernetes == "partial PodTemplateSpec") paths.push_back(concat({(path / row.name).text(), ".", member}));
+    const bool inherits = row.name == "autoRecoveryPodTemplate";  // That pod starts as a copy of a bookie pod.
+    if (row.facts.kubernetes == "partial PodTemplateSpec" && !inherits) paths.push_back(concat({(path / row.name).text(), ".", member}));
     if (row.type == FieldType::object && depth > 0) add_template_paths(row.table(), path / row.name, member, depth - 1, paths);
   }
 }

@@ -39,10 +39,13 @@ struct Members {
   bool has_writable_bookies = false;  // The bookies have confirmed that enough of them are writable.
 };
 
+// The fields of the upstream operators' status count only the servers.
+bool counts_as_server(std::optional<Component> component) { return component != Component::auto_recovery; }
+
 // Returns how many pods of the servers do not return without a user.
 std::int64_t blocked_pods(const Members& members) {
   return std::ranges::count_if(members.objects, [](const ObservedObject* one) {
-    return one->pod && (!one->pod->is_ready || one->pod->is_going) &&
+    return one->pod && counts_as_server(one->component) && (!one->pod->is_ready || one->pod->is_going) &&
            std::ranges::count(one->troubles, Weight::blocks, &Trouble::weight) > 0;
   });
 }
@@ -54,7 +57,7 @@ class Judge {
   ClusterStatus status() {
     for (const ObservedObject* object : members_.objects) {
       if (object->workload) add_workload(*object);
-      if (object->pod && !object->pod->is_going) add_pod(*object);
+      if (object->pod && !object->pod->is_going && counts_as_server(object->component)) add_pod(*object);
       if (object->failed_create) add_failed_create(*object, *object->failed_create);
       if (object->data) out_.data = object->data;
       if (!object->local_provisioner.empty()) check_shared(*object);
@@ -72,6 +75,7 @@ class Judge {
       check_leaders(*object);
     }
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
+    check_auto_recovery();
     out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
     if (out_.components.empty())
       find(title_of(out_.cluster.kind, out_.cluster.name),
@@ -228,6 +232,16 @@ class Judge {
                                        "\"ZooKeeper has two leaders\" in the manual"});
   }
 
+  // This finding only explains the consequence. Those of the pod have the cause, and decide whether a user must act.
+  void check_auto_recovery() {
+    const auto total = std::ranges::find(out_.components, Component::auto_recovery, &ComponentStatus::component);
+    if (total == out_.components.end() || total->ready > 0) return;
+    find(title_of("Deployment", names::auto_recovery(out_.cluster.name)),
+         {Weight::note, "AutoRecoveryDown",
+          "the ledgers of a lost bookie are neither counted nor re-replicated; if the pod keeps restarting, see \"AutoRecovery is down\" "
+          "in the manual"});
+  }
+
   void judge_writes() {
     const Component servers = queried_component(out_.cluster);
     const auto total = std::ranges::find(out_.components, servers, &ComponentStatus::component);
@@ -282,10 +296,20 @@ class Judge {
 
   void add_pod(const ObservedObject& object) { (object.pod->is_ready ? out_.ready_pods : out_.unready_pods).push_back(object.name); }
 
+  // Bookies from an earlier release run AutoRecovery themselves.
+  [[nodiscard]] bool has_earlier_bookies() const {
+    return std::ranges::any_of(members_.expected, [&](const ExpectedWorkload* expected) {
+      const ObservedObject* set = expected->component == Component::bookie ? workload_of(*expected) : nullptr;
+      return set != nullptr && set->workload->checksum != expected->checksum;
+    });
+  }
+
   void add_expected(const ExpectedWorkload& expected) {
     const ObservedObject* object = workload_of(expected);
     const std::string title = title_of(expected.kind, expected.name);
-    if (object == nullptr) {
+    if (object == nullptr && expected.component == Component::auto_recovery && has_earlier_bookies()) {
+      find(title, {Weight::note, "NotApplied", "the next update of the bookies adds this workload"});
+    } else if (object == nullptr) {
       component(expected.component).wanted += expected.replicas.value_or(1);
       find(title, {Weight::waits, "NotThere", "this workload was not found among the live objects"});
     } else if (expected.replicas && *expected.replicas != object->workload->wanted) {
@@ -337,7 +361,7 @@ class Judge {
     if (upgrading.holds) error = failed_upgrade();
     const auto sum = [&](auto member) {
       std::int64_t total = 0;
-      for (const ComponentStatus& one : out_.components) total += one.*member;
+      for (const ComponentStatus& one : out_.components) total += counts_as_server(one.component) ? one.*member : 0;
       return total;
     };
     // zookeeper-operator takes an ensemble that is being upgraded for one that is not ready.
@@ -400,7 +424,7 @@ void check_writable_bookies(Members& bookies, std::map<Key, Members>& clusters) 
   std::int64_t possible = -std::ssize((*health)->data->read_only_bookies);  // The count once all pods run.
   std::string_view service;
   for (const ObservedObject* object : bookies.objects) {
-    if (!object->workload) continue;
+    if (!object->workload || !counts_as_server(object->component)) continue;
     possible += object->workload->wanted;
     service = object->service;
   }

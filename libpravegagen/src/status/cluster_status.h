@@ -26,6 +26,7 @@ struct ExpectedWorkload {
   // Segment stores only: their BookkeeperCluster, if it is in the input, and how many bookies a ledger needs.
   std::string bookkeeper = {};
   std::int64_t ensemble_size = 0;
+  std::string checksum = {};
 };
 
 struct ComponentStatus {

@@ -154,6 +154,7 @@ Value operator_status(const ClusterStatus& cluster) {
   std::int64_t current = 0;
   std::int64_t ready = 0;
   for (const ComponentStatus& one : cluster.components) {
+    if (one.component == Component::auto_recovery) continue;  // The scale subresource reads this count of bookies.
     wanted += one.wanted;
     current += one.current;
     ready += one.ready;

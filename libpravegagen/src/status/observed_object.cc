@@ -7,6 +7,7 @@
 #include "catalog/secrets.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "model/checksum.h"
 #include "operations/live_fields.h"
 #include "operations/operation.h"
 #include "program/documents.h"
@@ -136,6 +137,7 @@ ObservedWorkload workload_of(const ComparedObject& object) {
   out.held =
       std::clamp<std::int64_t>(number_at(tree, "spec.updateStrategy.rollingUpdate.partition"), 0, std::max<std::int64_t>(out.wanted, 0));
   if (const Value* pods = member_at(tree, "spec.template")) out.version = version_of(*pods);
+  out.checksum = template_checksum(object);
   return out;
 }
 
@@ -411,6 +413,10 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     return std::nullopt;
   }
   return out;
+}
+
+std::string_view template_checksum(const ComparedObject& workload) {
+  return annotation_text(at(workload.tree, {"spec", "template"}), kChecksumAnnotation);
 }
 
 void observe_event(const Value& event, ObservedObject& object) {

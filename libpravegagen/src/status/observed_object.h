@@ -45,6 +45,7 @@ struct ObservedWorkload {
   bool is_held = false;    // a plan replaces its pods
   std::string revision;    // of new pods; empty when it is not known
   std::string version;     // of the image, for new pods
+  std::string checksum;    // The checksum of the configuration of new pods.
 };
 
 struct ObservedPod {
@@ -101,6 +102,9 @@ using ObservedObjects = std::map<std::string, ObservedObject>;  // by object_key
 
 // Nothing for an object that belongs to no cluster of ours or says nothing of its state.
 [[nodiscard]] std::optional<ObservedObject> observed_object(const ComparedObject& object);
+
+// Returns the checksum annotation of the workload's pod template.
+[[nodiscard]] std::string_view template_checksum(const ComparedObject& workload);
 
 // Records an Event about the object, if it explains why the object still waits for a volume, an expansion, a pod or its start.
 void observe_event(const Value& event, ObservedObject& object);

@@ -21,7 +21,7 @@ constexpr std::size_t kMostPods = 24;
 
 std::size_t layer_of(Role role) {
   if (role == Role::clients) return 0;
-  return role == Role::controller || role == Role::segment_store ? 1 : 2;
+  return role == Role::controller || role == Role::segment_store || role == Role::auto_recovery ? 1 : 2;
 }
 
 std::string pod_count(const Part& part) {

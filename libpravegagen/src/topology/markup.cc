@@ -42,7 +42,7 @@ svg.topology { background: var(--ground); font: 12px ui-monospace, "DejaVu Sans 
 .topology .link text { fill: var(--soft); font-size: 11px; } .topology .above { text-anchor: middle; }
 .topology #arrow path { fill: var(--line); }
 .clients { --role: var(--clients); } .controller { --role: var(--controller); } .segmentStore { --role: var(--segmentStore); }
-.bookie { --role: var(--bookie); } .zookeeper { --role: var(--zookeeper); } .longTermStorage { --role: var(--storage); }
+.bookie, .autoRecovery { --role: var(--bookie); } .zookeeper { --role: var(--zookeeper); } .longTermStorage { --role: var(--storage); }
 )";
 
 }  // namespace pvg::topology

@@ -74,13 +74,18 @@ class TopologyMaker {
     }
     for (const BookieModel& set : run_.model.bookkeeper) add(Role::bookie, "Bookies", Component::bookie, set.workload);
     for (const ZookeeperModel& ensemble : run_.model.zookeeper) add(Role::zookeeper, "ZooKeeper", Component::zookeeper, ensemble.workload);
+    for (const BookieModel& set : run_.model.bookkeeper) {
+      if (set.auto_recovery) add(Role::auto_recovery, "AutoRecovery", Component::auto_recovery, *set.auto_recovery);
+    }
     for (std::size_t i = 0; i < run_.stacks.size(); ++i) add_placement(i);
     for (std::size_t part = 1; part < groups_.size(); ++part) connect(part);
     for (std::size_t i = 0; i < run_.program.pravega.size(); ++i) connect_pravega(i);
     for (std::size_t i = 0; i < run_.program.bookkeeper.size(); ++i) {
       const BookkeeperResource& resource = run_.program.bookkeeper[i];
-      if (run_.links.bookkeeper[i].zookeeper == nullptr) {
-        link(parts_.at({resource.document, Role::bookie}), outside(Role::zookeeper, "ZooKeeper", resource.spec.zookeeper_uri), "");
+      if (run_.links.bookkeeper[i].zookeeper != nullptr) continue;
+      for (const Role role : {Role::bookie, Role::auto_recovery}) {
+        const auto part = parts_.find({resource.document, role});
+        if (part != parts_.end()) link(part->second, outside(Role::zookeeper, "ZooKeeper", resource.spec.zookeeper_uri), "");
       }
     }
     std::sort(topology_.links.begin(), topology_.links.end(),
@@ -246,6 +251,7 @@ std::string_view role_name(Role role) {
     case Role::clients: return "clients";
     case Role::controller: return "controller";
     case Role::segment_store: return "segmentStore";
+    case Role::auto_recovery: return "autoRecovery";
     case Role::bookie: return "bookie";
     case Role::zookeeper: return "zookeeper";
     case Role::storage: return "longTermStorage";

@@ -19,7 +19,7 @@
 
 namespace pvg::topology {
 
-enum class Role : std::uint8_t { clients, controller, segment_store, bookie, zookeeper, storage };
+enum class Role : std::uint8_t { clients, controller, segment_store, auto_recovery, bookie, zookeeper, storage };
 
 struct Pod {
   std::string name;  // of a Deployment's, whose names are made up later, the Deployment's with a star

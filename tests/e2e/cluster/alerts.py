@@ -27,6 +27,7 @@ PATIENCE = 240  # seconds; the longest `for` duration is 180 seconds here
 # The image ignores this setting in `options`, so it is passed as a system property.
 SETTINGS = {**health.SETTINGS, f"{BK}.jvmOptions.extraOpts": [
     "-Dorg.apache.bookkeeper.conf.readsystemproperties=true", f"-DlockReleaseOfFailedLedgerGracePeriod={300_000 // SPEEDUP}"],
+    f"{BK}.options.lostBookieRecoveryDelay": str(600 // SPEEDUP),
     # A stalled segment store logs one warning for each maximum delay, so that delay must shrink too.
     **health.options({"durablelog.throttler.max.delay.millis": 25_000 // SPEEDUP})}
 # These alerts look back so far that they outlast their scenarios.
@@ -43,16 +44,16 @@ class Fault:
 
 
 def each(*suffixes: str) -> str:
-    return " ".join(component + suffix for component in faults.CONTAINERS for suffix in suffixes)
+    return " ".join(component + suffix for component in faults.SERVERS for suffix in suffixes)
 
 
 SCENARIOS = {
     "monitoring": (
-        Fault("kube-state-metrics is down", faults.no_state_metrics, each("Unknown")),
-        Fault("Prometheus selects no PodMonitor", faults.no_pod_monitors, each("Unscraped"))),
+        Fault("kube-state-metrics is down", faults.no_state_metrics, each("Unknown") + " AutoRecoveryUnknown"),
+        Fault("Prometheus selects no PodMonitor", faults.no_pod_monitors, each("Unscraped") + " AutoRecoveryUnscraped")),
     "crashes": (
-        Fault("servers crash repeatedly", faults.crashes, each("Restarting"),
-              f"{each('Missing')} SegmentContainersMissing BookieUnderReplicated ZookeeperFollowersBehind"),),
+        Fault("servers crash repeatedly", faults.crashes, each("Restarting") + " AutoRecoveryRestarting",
+              f"{each('Missing')} AutoRecoveryMissing SegmentContainersMissing BookieUnderReplicated ZookeeperFollowersBehind"),),
     "capacity": (
         Fault("volumes fill up", partial(faults.filled, percent=85, claims="data-zk-0 ledger-bk-bookie-0 journal-bk-bookie-1 index-bk-bookie-2"),
               "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
@@ -74,7 +75,6 @@ SCENARIOS = {
         Fault("the log of a segment container is disabled", faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
         # Consecutive elections can outlast a controller's session. The controller is then not ready until it has restarted its services.
         Fault("ZooKeeper's leaders pause repeatedly", faults.elections, "ZookeeperElections", "ControllerMissing ControllerDrainBlocked"),
-        # A new auditor does not wait for lostBookieRecoveryDelay.
         Fault("one pod of each component is lost", partial(faults.lost_pods, Zookeeper=2, Bookie=3, SegmentStore=1, Controller=1),
               f"{each('Missing', 'DrainBlocked')} ZookeeperFollowersBehind", "BookieUnderReplicated"),
         Fault("all controllers are lost", partial(faults.lost_pods, Controller=0), "ControllerNone ControllerUnscraped"),
@@ -84,6 +84,7 @@ SCENARIOS = {
         Fault("one bookie is left", partial(faults.lost_pods, Bookie=1), "BookieNoWriteQuorum BookieUnderReplicated BookieEntriesUnreadable",
               masked=True),
         Fault("all bookies are lost", partial(faults.lost_pods, Bookie=0), "BookieNoAckQuorum BookieUnscraped"),
+        Fault("AutoRecovery is lost", partial(faults.lost_pods, AutoRecovery=0), "AutoRecoveryMissing AutoRecoveryUnscraped"),
         Fault("ZooKeeper is partitioned", faults.partition, "ZookeeperNoLeader"),
         Fault("one ZooKeeper member is left", partial(faults.lost_pods, Zookeeper=1), "ZookeeperNoMajority")),
 }

@@ -13,7 +13,7 @@ from collections.abc import Callable
 
 import gallery
 from cluster import Cluster, wait_until
-from fault_bench import BOOKIE, CONTROLLER, RUNS, STORE, ZOOKEEPER, Bench
+from fault_bench import AUTO_RECOVERY, BOOKIE, CONTROLLER, RUNS, STORE, ZOOKEEPER, Bench
 from load import PRAVEGA_BOOKIES
 from moves import CONFIG, PV, ZK
 
@@ -67,6 +67,15 @@ def freeze_member(bench: Bench, run: int) -> list[str]:
     return [member, *expired]
 
 
+def freeze_quorum(bench: Bench, run: int) -> list[str]:
+    """Freezes two members for a minute. The controllers and AutoRecovery cannot run without a session, so they count as hit."""
+    members = [f"{ZOOKEEPER}-{(run + offset) % 3}" for offset in range(2)]
+    with bench.frozen(members[0]), bench.frozen(members[1]):
+        time.sleep(60)
+    time.sleep(100)
+    return [*members, CONTROLLER, AUTO_RECOVERY]
+
+
 def freeze_bookie(bench: Bench, run: int) -> list[str]:
     pod = f"{BOOKIE}-{run % 3}"
     with bench.frozen(pod):
@@ -102,6 +111,7 @@ FAULTS: dict[str, Callable[[Bench, int], list[str]]] = {
     "bookie-restart": functools.partial(restart, component="bookie", pods=BOOKIE),
     "controller-restart": functools.partial(restart, component="controller", pods=CONTROLLER),
     "frozen-member": freeze_member,
+    "frozen-quorum": freeze_quorum,
     "frozen-bookie": freeze_bookie,
     "frozen-store": functools.partial(signal_store, "STOP"),
     "killed-store": functools.partial(signal_store, "KILL"),
@@ -111,6 +121,10 @@ FAULTS: dict[str, Callable[[Bench, int], list[str]]] = {
 
 def plain(cluster: Cluster, pravegagen: pathlib.Path) -> Bench:
     return Bench(cluster, pravegagen, {})
+
+
+def with_pravega_images(cluster: Cluster, pravegagen: pathlib.Path) -> Bench:
+    return Bench(cluster, pravegagen, dict(PRAVEGA_IMAGES))
 
 
 def secured(cluster: Cluster, pravegagen: pathlib.Path) -> Bench:
@@ -143,6 +157,8 @@ CASES = {
     "pause-other-restarts": benchmark(plain, "zookeeper-restart", "bookie-restart", "controller-restart"),
     "pause-drains": benchmark(plain, "drain"),
     "pause-faults": benchmark(plain, "frozen-member", "frozen-bookie", "frozen-store", "killed-store", "unreachable-node"),
+    "pause-quorum": benchmark(plain, "frozen-quorum"),
+    "pause-quorum-4.14": benchmark(with_pravega_images, "frozen-quorum"),
     "pause-tls": benchmark(secured, "restart"),
     "pause-outside": benchmark(exposed, "restart"),
 }

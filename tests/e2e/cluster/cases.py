@@ -73,7 +73,7 @@ def waiting(cluster: Cluster, pravegagen: pathlib.Path) -> None:
 
     def silent() -> str:
         names = [name for name in map(name_of, stack.pods()) if name.startswith(("bk-", "pv-"))]
-        return "\n".join(name for name in names if "aiting" not in stack.log(name)) if len(names) == 9 else "too few pods"
+        return "\n".join(name for name in names if "aiting" not in stack.log(name)) if len(names) == 10 else "too few pods"
 
     wait_until("waiting pods say so", 120, silent)
     before = {pod["metadata"]["uid"] for pod in stack.pods()}

@@ -60,7 +60,7 @@ def check_ports(cluster: Cluster, sockets: dict[str, tuple[str, int]]) -> None:
 def check_metrics(cluster: Cluster, sockets: dict[str, tuple[str, int]]) -> None:
     for target, (component, port) in sockets.items():
         if "`metrics`" in documented_ports()[component, port]:
-            _, path, series = METRICS[component]
+            _, path, series = {**METRICS, "autorecovery": (8080, "/metrics", "replication_worker_")}[component]
             if series not in cluster.kubectl("exec", "-n", "monitoring", "prometheus", "--", "curl", "-fsS", f"{target.replace('/', ':')}{path}"):
                 raise Failed(f"{component} has no series {series}")
 

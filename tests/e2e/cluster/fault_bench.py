@@ -21,6 +21,7 @@ from prometheus import Object
 RUNS = int(os.environ.get("RUNS", "3"))
 CALM_SECONDS = 15
 ZOOKEEPER, BOOKIE, STORE, CONTROLLER = "zookeeper", "bookkeeper-bookie", "pravega-pravega-segment-store", "pravega-pravega-controller"
+AUTO_RECOVERY = "bookkeeper-autorecovery"
 # Each client writes 40 events of 1 KiB per second.
 WRITES = {"only": "verify", "mebibytes": 1 << 20, "event_bytes": 1024, "bytes_per_second": 40 << 10, "segments": 16, "stall": 400}
 
@@ -38,12 +39,15 @@ class Bench(Owner):
         self.typist.types(f"kubectl cordon node-1\nkubectl create namespace {gallery.NAMESPACE}\n"
                           f"kubectl config set-context --current --namespace={gallery.NAMESPACE}\n")
 
-    @contextlib.contextmanager
-    def serving(self) -> Iterator[None]:
-        """Installs the deployment and starts the clients. At the end, they must have read every event that was acknowledged."""
+    def install(self) -> None:
         with timed("installed"):
             self.typist.types(f"{self.command('render')} | kubectl apply --server-side -f -\n")
             self.stack.wait(600)
+
+    @contextlib.contextmanager
+    def serving(self) -> Iterator[None]:
+        """Installs the deployment and starts the clients. At the end, they must have read every event that was acknowledged."""
+        self.install()
         self.start_clients()
         yield
         for name, client in self.clients.items():

@@ -15,7 +15,8 @@ from prometheus import Daemon
 ZOOKEEPER = "zk-client:2181"
 LONG_TERM_STORAGE = "pv-tier2"
 # The name of each component in its alerts, and the name of its container.
-CONTAINERS = {"Zookeeper": "zookeeper", "Bookie": "bookie", "SegmentStore": "pravega-segmentstore", "Controller": "pravega-controller"}
+SERVERS = {"Zookeeper": "zookeeper", "Bookie": "bookie", "SegmentStore": "pravega-segmentstore", "Controller": "pravega-controller"}
+CONTAINERS = {**SERVERS, "AutoRecovery": "autorecovery"}
 
 
 def running(stack: Monitored, component: str) -> dict[str, str]:
@@ -203,7 +204,7 @@ def held_memory(stack: Monitored) -> Iterator[None]:
     jar, manifest = stack.cluster.state / "hold.jar", stack.cluster.state / "hold.mf"
     manifest.write_text("Agent-Class: Hold\n")
     subprocess.run(["jar", "cfm", jar, manifest, "-C", Store(print).compiled(HERE / "Hold.java", "client"), "."], check=True)
-    pids = {component: server_pid(stack, next(iter(running(stack, component)))) for component in CONTAINERS}
+    pids = {component: server_pid(stack, next(iter(running(stack, component)))) for component in SERVERS}
 
     def hold(pid: int, heap: int, resident: int) -> None:
         output = stack.cluster.inside("jcmd", pid, "JVMTI.agent_load", "/tmp/hold.jar", f"{heap},{resident}")

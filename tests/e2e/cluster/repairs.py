@@ -12,7 +12,6 @@ from typing import Any
 
 import certificates
 from cluster import HERE, Cluster, Failed, Store, timed, wait_until
-from manual_client import block
 from moves import BK, POLICIES, PV, TWO_COPIES, ZK, Owner
 
 BOOKIE = "bookkeeper-bookie"
@@ -271,11 +270,10 @@ def refuse_data_loss(site: Repairs) -> None:
         said = site.typist.types(f"{site.command(f'apply --yes --replace={pods[0]}')} 2>&1 && exit 1 || true\n")
         require("PVG1915" in said and "no surviving replica" in said and site.claims() == before, said)
     with timed("both were replaced after --accept"):
-        site.typist.types(block("troubleshooting.md", "sh", "underreplication/disable"))
         site.apply(" ".join(f"--replace={pod} --accept=PVG1915=Pod/{pod}" for pod in pods))
         site.stack.kubectl("wait", "--for=condition=Ready", *(f"pod/{pod}" for pod in pods))
     restarted = [pod for pod in site.stack.restarted() if pod.startswith(BOOKIE)]
-    require(not restarted, f"these bookies crashed although AutoRecovery is paused: {restarted}")
+    require(not restarted, f"these bookies crashed: {restarted}")
     site.status_shows("UnderReplicated")
 
 

@@ -13,19 +13,9 @@ from moves import TWO_COPIES
 
 SLOW_BOOKIE = f"{BOOKIE}-0"
 SLOW_SECONDS = 180
-ATTEMPTS = 3
 
 
-def exited_with_its_session(bench: Bench) -> bool:
-    """BookKeeper shuts a bookie down if its AutoRecovery loses its ZooKeeper session. A failed probe or a lack of memory does not count."""
-    log = bench.stack.log(SLOW_BOOKIE, "--previous")
-    reason = bench.stack.kubectl("get", "pod", SLOW_BOOKIE, "-o", "jsonpath={.status.containerStatuses[0].lastState.terminated.reason}")
-    kills = bench.stack.kubectl("get", "events", f"--field-selector=involvedObject.name={SLOW_BOOKIE},reason=Killing", "-o", "name")
-    return "has expired, so shutting down AutoRecoveryMain" in log and "OutOfMemoryError:" not in log and reason != "OOMKilled" and not kills
-
-
-def slow_down(bench: Bench) -> bool:
-    """Returns whether the fault lasted for the whole time. It ends early if the slow bookie misses its heartbeats and exits."""
+def slow_down(bench: Bench) -> None:
     before = bench.starts()
     # Servers that have just started delay writes as much as a slow bookie does, so another client warms them up.
     Client(bench.stack, pod={"nodeName": "node-1"}, mebibytes=320, rate=8, segments=16).finish()
@@ -37,14 +27,10 @@ def slow_down(bench: Bench) -> bool:
     result = client.stop()
     bench.stack.wait(600)
     restarted = [pod for pod, start in bench.starts().items() if start != before[pod]]
-    if restarted == [SLOW_BOOKIE] and exited_with_its_session(bench):
-        print(f"      {SLOW_BOOKIE} lost its ZooKeeper session and exited: {summary(result)}", flush=True)
-        return False
     if restarted:
         raise Failed(f"these pods restarted: {restarted}")
     peaks = [int(bench.cluster.inside("awk", "/^VmHWM/ { print $2 }", f"/proc/{bench.processes(f'{STORE}-{ordinal}')[0]}/status")) >> 10 for ordinal in range(3)]
     print(f"      {summary(result)}; peak memory of the segment stores in MiB: {peaks}", flush=True)
-    return True
 
 
 def run(cluster: Cluster, pravegagen: pathlib.Path) -> None:
@@ -54,8 +40,7 @@ def run(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         bench.settings.update(zip(TWO_COPIES, quorums.split("-"), strict=True))
         bench.typist.types(f"{bench.command('apply --yes')}\n")
         print(f"      quorums {quorums}", flush=True)
-        if not any(slow_down(bench) for _ in range(ATTEMPTS)):
-            raise Failed(f"{SLOW_BOOKIE} lost its ZooKeeper session in all {ATTEMPTS} attempts")
+        slow_down(bench)
 
 
 CASES = {"slow-bookie": (run, 5)}

@@ -1,0 +1,19 @@
+// AutoRecovery in hardened mode. It runs in its own pod, because it ends its whole process when ZooKeeper is away or a ledger is damaged.
+#pragma once
+
+#include <optional>
+
+#include "model/model.h"
+#include "model/platform.h"
+#include "resources/resource.h"
+
+namespace pvg::hardened {
+
+// False if the user disables AutoRecovery, or sets autoRecoveryDaemonEnabled as an option or as a variable.
+[[nodiscard]] bool separates_auto_recovery(const BookkeeperResource& resource, const Program& program);
+
+// Returns nothing if the cluster can have only one bookie, because no other bookie could receive a replica.
+[[nodiscard]] std::optional<WorkloadModel> auto_recovery_workload(const BookkeeperResource& resource, const Platform& platform,
+                                                                  const BookieModel& bookies);
+
+}  // namespace pvg::hardened
