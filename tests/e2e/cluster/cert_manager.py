@@ -22,16 +22,16 @@ def start(cluster: Cluster) -> None:
         subprocess.Popen([K, "--sh", f"{built}/cert-manager"], stdout=log, stderr=log)
 
 
-def create_issuer(stack: Stack) -> None:
-    """Creates the CA Issuer `ca` and the Secret `key-stores` in the stack's namespace. The stack's clients then trust only this CA."""
+def create_issuer(stack: Stack, issuer: str = "ca") -> None:
+    """Creates a CA Issuer and the Secret `key-stores` in the stack's namespace. The stack's clients then trust only this CA."""
     def resource(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
         return {"apiVersion": "cert-manager.io/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
 
     stack.apply(resource("Issuer", "root", {"selfSigned": {}}),
-                resource("Certificate", "ca", {"isCA": True, "commonName": "ca", "secretName": "ca", "duration": "8760h", "issuerRef": {"name": "root"}}))
-    stack.kubectl("wait", "--for=condition=Ready", "certificate/ca", "--timeout=2m")
-    stack.apply(resource("Issuer", "ca", {"ca": {"secretName": "ca"}}), secret("key-stores", {"password": PASSWORD}),
-                secret("clients", {"ca.crt": certificate_in(stack, "ca")}))
+                resource("Certificate", issuer, {"isCA": True, "commonName": issuer, "secretName": issuer, "duration": "8760h", "issuerRef": {"name": "root"}}))
+    stack.kubectl("wait", "--for=condition=Ready", f"certificate/{issuer}", "--timeout=2m")
+    stack.apply(resource("Issuer", issuer, {"ca": {"secretName": issuer}}), secret("key-stores", {"password": PASSWORD}),
+                secret("clients", {"ca.crt": certificate_in(stack, issuer)}))
     stack.trusts = "clients"
 
 
