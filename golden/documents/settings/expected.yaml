@@ -217,7 +217,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -721,7 +721,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 087d205729fb40d0
+        pravegagen.io/checksum: 5f2602855408d9b1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1016,7 +1016,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 087d205729fb40d0
+        pravegagen.io/checksum: 5f2602855408d9b1
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -263,7 +263,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "900001"
@@ -758,7 +758,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
-        pravegagen.io/checksum: 64b0ccfd2bcc4016
+        pravegagen.io/checksum: 74c3fe8a29fe3ffc
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1078,7 +1078,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
-        pravegagen.io/checksum: 64b0ccfd2bcc4016
+        pravegagen.io/checksum: 74c3fe8a29fe3ffc
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

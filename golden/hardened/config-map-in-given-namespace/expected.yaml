@@ -48,7 +48,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -353,7 +353,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 1d4f82cfd8b4030b
+        pravegagen.io/checksum: 1a39bff0136a9f70
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -650,7 +650,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 1d4f82cfd8b4030b
+        pravegagen.io/checksum: 1a39bff0136a9f70
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

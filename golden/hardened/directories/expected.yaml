@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -957,7 +957,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 1ae4649502f85dad
+        pravegagen.io/checksum: 989a8b18a7629224
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1276,7 +1276,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 1ae4649502f85dad
+        pravegagen.io/checksum: 989a8b18a7629224
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -262,7 +262,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enforceMinNumRacksPerWriteQuorum: "true"
@@ -1057,7 +1057,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1362,7 +1362,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1667,7 +1667,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1970,7 +1970,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -954,7 +954,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 0fb5abc7b9213ede
+        pravegagen.io/checksum: e676ce9af67a1c57
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1249,7 +1249,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 0fb5abc7b9213ede
+        pravegagen.io/checksum: e676ce9af67a1c57
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

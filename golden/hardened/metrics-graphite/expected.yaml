@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_codahaleStatsGraphiteEndpoint: graphite:2003
   BK_codahaleStatsPrefix: bk
   BK_compactionRateByEntries: "50000"
@@ -959,7 +959,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 9f0b6791558e35ce
+        pravegagen.io/checksum: 6afb60dedee57f65
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1254,7 +1254,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 9f0b6791558e35ce
+        pravegagen.io/checksum: 6afb60dedee57f65
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enableStatistics: "true"
@@ -961,7 +961,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 60e8a1623eeb8e37
+        pravegagen.io/checksum: 24901095001959b3
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1256,7 +1256,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 60e8a1623eeb8e37
+        pravegagen.io/checksum: 24901095001959b3
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

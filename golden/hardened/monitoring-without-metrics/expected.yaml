@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_codahaleStatsGraphiteEndpoint: graphite:2003
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
@@ -975,7 +975,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 8849de55dab3d77e
+        pravegagen.io/checksum: e497ae366fd40f65
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1277,7 +1277,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 8849de55dab3d77e
+        pravegagen.io/checksum: e497ae366fd40f65
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1578,7 +1578,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 8849de55dab3d77e
+        pravegagen.io/checksum: e497ae366fd40f65
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_diskUsageThreshold: "0.92"
@@ -964,7 +964,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: af8a03b507656a2d
+        pravegagen.io/checksum: a84069b08339d2a0
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1271,7 +1271,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: af8a03b507656a2d
+        pravegagen.io/checksum: a84069b08339d2a0
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

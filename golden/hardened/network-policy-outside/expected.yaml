@@ -107,7 +107,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_codahaleStatsGraphiteEndpoint: graphite.example.com:2003
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
@@ -802,7 +802,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: acd2f12179a525b6
+        pravegagen.io/checksum: 213627579e0b3987
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1097,7 +1097,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: acd2f12179a525b6
+        pravegagen.io/checksum: 213627579e0b3987
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

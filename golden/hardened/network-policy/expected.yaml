@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enableStatistics: "true"
@@ -1365,7 +1365,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 207420e7922298e0
+        pravegagen.io/checksum: 762abde4403927f1
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1660,7 +1660,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 207420e7922298e0
+        pravegagen.io/checksum: 762abde4403927f1
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -351,7 +351,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enableStatistics: "true"
@@ -1527,7 +1527,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 60e8a1623eeb8e37
+        pravegagen.io/checksum: 24901095001959b3
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1819,7 +1819,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 60e8a1623eeb8e37
+        pravegagen.io/checksum: 24901095001959b3
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -955,7 +955,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 8fb15f45bb1f96a9
+        pravegagen.io/checksum: 84448969f0d09e23
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1250,7 +1250,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 8fb15f45bb1f96a9
+        pravegagen.io/checksum: 84448969f0d09e23
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enforceMinNumRacksPerWriteQuorum: "true"
@@ -996,7 +996,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1298,7 +1298,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1600,7 +1600,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1901,7 +1901,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dfe981e17a86012b
+        pravegagen.io/checksum: 246b28f66de63810
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

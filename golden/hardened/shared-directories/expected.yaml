@@ -249,7 +249,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -956,7 +956,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 0cd1955cf6975da2
+        pravegagen.io/checksum: d03318614d6f8547
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1255,7 +1255,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 0cd1955cf6975da2
+        pravegagen.io/checksum: d03318614d6f8547
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

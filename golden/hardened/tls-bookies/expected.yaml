@@ -262,7 +262,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -831,7 +831,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: e6038a98cd927ed9
+        pravegagen.io/checksum: 3e9f6d525e207c54
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1192,7 +1192,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: e6038a98cd927ed9
+        pravegagen.io/checksum: 3e9f6d525e207c54
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

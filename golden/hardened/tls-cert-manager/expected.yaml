@@ -346,7 +346,7 @@ spec:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enforceMinNumRacksPerWriteQuorum: "true"
@@ -1215,7 +1215,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 445479588fd59d01
+        pravegagen.io/checksum: 35e3be69cc9a44a7
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1592,7 +1592,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 445479588fd59d01
+        pravegagen.io/checksum: 35e3be69cc9a44a7
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1969,7 +1969,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 445479588fd59d01
+        pravegagen.io/checksum: 35e3be69cc9a44a7
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -2345,7 +2345,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 445479588fd59d01
+        pravegagen.io/checksum: 35e3be69cc9a44a7
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

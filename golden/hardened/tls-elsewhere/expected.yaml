@@ -294,7 +294,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -1049,7 +1049,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 04f6d8953d4220d0
+        pravegagen.io/checksum: dddda1b751e82b12
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1410,7 +1410,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 04f6d8953d4220d0
+        pravegagen.io/checksum: dddda1b751e82b12
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

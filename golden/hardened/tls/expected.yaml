@@ -294,7 +294,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -1070,7 +1070,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dcbd121c7e43447d
+        pravegagen.io/checksum: 6fe81e707fa0ee1e
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1417,7 +1417,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: dcbd121c7e43447d
+        pravegagen.io/checksum: 6fe81e707fa0ee1e
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

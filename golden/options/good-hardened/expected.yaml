@@ -254,7 +254,7 @@ metadata:
 apiVersion: v1
 data:
   BK_BK_CLUSTER_NAME: bookkeeper
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enableStatistics: "yes"
@@ -939,7 +939,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: bfffebfc0edb456a
+        pravegagen.io/checksum: 39a0a49c2ca849e2
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1234,7 +1234,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: bfffebfc0edb456a
+        pravegagen.io/checksum: 39a0a49c2ca849e2
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

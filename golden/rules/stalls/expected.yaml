@@ -244,7 +244,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_gcWaitTime: "10000"
@@ -932,7 +932,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 54ee145b8ce29941
+        pravegagen.io/checksum: 023e230fc9c64561
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -1226,7 +1226,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 54ee145b8ce29941
+        pravegagen.io/checksum: 023e230fc9c64561
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

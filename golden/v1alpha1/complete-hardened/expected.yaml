@@ -59,7 +59,7 @@ subjects:
 ---
 apiVersion: v1
 data:
-  BK_autoRecoveryDaemonEnabled: "false"
+  BK_autoRecoveryDaemonEnabled: "off"
   BK_compactionRateByEntries: "50000"
   BK_diskCheckInterval: "2000"
   BK_enableStatistics: "true"
@@ -527,7 +527,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 11c96f7dca70266d
+        pravegagen.io/checksum: 6a72dc22b7e40f4d
       labels:
         app: bookkeeper-cluster
         app.kubernetes.io/component: bookie
@@ -825,7 +825,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: conf,logs
-        pravegagen.io/checksum: 11c96f7dca70266d
+        pravegagen.io/checksum: 6a72dc22b7e40f4d
       labels:
         app: bookkeeper-autorecovery
         app.kubernetes.io/component: autorecovery

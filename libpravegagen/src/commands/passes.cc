@@ -9,10 +9,9 @@
 #include "commands/overlay.h"
 #include "components/components.h"
 #include "components/finish.h"
+#include "components/overlaid_auto_recovery.h"
 #include "effective/rendered_servers.h"
 #include "graph/lint_text.h"
-#include "graph/object_view.h"
-#include "graph/write_node.h"
 #include "program/defaults.h"
 #include "program/documents.h"
 #include "program/lists.h"
@@ -99,34 +98,6 @@ void update_monitoring(const DeploymentSettings& generated, Run& run) {
   }
 }
 
-Node* find_workload(Graph& graph, Component component, const WorkloadModel& workload) {
-  const auto found = std::ranges::find_if(graph.nodes, [&](const Node& node) {
-    const bool has_place = node.origin == workload.origin && node.component == component && node.role == Role::workload;
-    return has_place && kube::metadata(node.object).name == workload.name;
-  });
-  return found == graph.nodes.end() ? nullptr : &*found;
-}
-
-// AutoRecovery inherits an overlay's changes to the bookies' pod template, unless an overlay has edited its own template.
-void update_auto_recovery(const BookieModel& bookies, Graph& graph) {
-  const Node* set = find_workload(graph, Component::bookie, bookies.workload);
-  Node* deployment = find_workload(graph, Component::auto_recovery, *bookies.auto_recovery);
-  if (set == nullptr || deployment == nullptr || set->overlaid.is_null()) return;
-  const Value& bookie = at(set->overlaid, {"spec", "template"});
-  const auto is_bookie = [](const Value& container) { return is_server_container(container.text_at("name")); };
-  if (std::ranges::none_of(items(at(bookie, {"spec", "containers"})), is_bookie)) return;
-  if (deployment->overlaid.is_null()) {
-    std::get<kube::Deployment>(deployment->object).pod = auto_recovery_pod(bookies, bookie);
-    return;
-  }
-  Graph generated;
-  add_bookie(bookies, generated);
-  const Value original = tree_of(*find_workload(generated, Component::auto_recovery, *bookies.auto_recovery));
-  if (!(at(deployment->overlaid, {"spec", "template"}) == at(original, {"spec", "template"}))) return;
-  deployment->overlaid.find("spec")->set("template", auto_recovery_pod(bookies, bookie).merged);
-  deployment->object = object_view(deployment->overlaid);
-}
-
 }  // namespace
 
 std::vector<Document> parse(const Compilation& compilation, std::size_t begin, std::size_t end) {
@@ -183,9 +154,7 @@ Run build(ResolvedInput input, const Compilation& compilation) {
     finish(run.platform, owners_of(run), foundations_of(run), run.graph);
   }
   if (!apply_overlays(run, compilation)) return run;
-  for (const BookieModel& bookies : run.model.bookkeeper) {
-    if (bookies.auto_recovery) update_auto_recovery(bookies, run.graph);
-  }
+  for (BookieModel& bookies : run.model.bookkeeper) update_auto_recovery(bookies, run.graph);
   if (settings) update_monitoring(*settings, run);
   return run;
 }

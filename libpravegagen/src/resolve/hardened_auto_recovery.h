@@ -9,6 +9,9 @@
 
 namespace pvg::hardened {
 
+// The generated value of autoRecoveryDaemonEnabled. BookKeeper reads it as false, and the spelling shows that no overlay has set it.
+inline constexpr std::string_view kReplacedByDeployment = "off";
+
 // False if the user disables AutoRecovery, or sets autoRecoveryDaemonEnabled as an option or as a variable.
 [[nodiscard]] bool separates_auto_recovery(const BookkeeperResource& resource, const Program& program);
 

@@ -129,7 +129,8 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   if (!jvm.gc_logging_opts->empty()) data.set("BOOKIE_GC_LOGGING_OPTS", join(*jvm.gc_logging_opts, " "));
   data.merge(ledgers);
   const bool recovers = spec.auto_recovery.value_or(true);
-  data.set(kEmbeddedAutoRecovery, recovers && !data.contains(kSeparateAutoRecovery) ? "true" : "false");
+  data.set(kEmbeddedAutoRecovery, recovers ? "true" : "false");
+  if (data.contains(kSeparateAutoRecovery)) data.set(kEmbeddedAutoRecovery, hardened::kReplacedByDeployment);
   // Ten minutes: a node that is drained or restarted must not set off the copying of its ledgers.
   if (recovers) data.set(kRecoveryDelay, kRecoveryDelaySeconds);
   for (const auto& [key, value] : value_or_empty(spec.options)) {

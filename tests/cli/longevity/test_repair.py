@@ -14,7 +14,7 @@ class Repair(unittest.TestCase):
     def setUp(self):
         self.live = {name: one for name, one in render({}).items() if one["kind"] != "Job"}
         self.live["PersistentVolumeClaim/pv-tier2"]["status"] = {"phase": "Bound"}
-        for name in ("StatefulSet/zk", BOOKIES, STORES, CONTROLLERS):
+        for name in ("StatefulSet/zk", BOOKIES, STORES, CONTROLLERS, "Deployment/bk-autorecovery"):
             spec = self.live[name]["spec"]
             self.live[name]["status"] = {"currentRevision": "a", "updateRevision": "a", **dict.fromkeys(("replicas", "readyReplicas", "updatedReplicas"), spec["replicas"])}
             for pod in (f"{name.split('/')[1]}-{ordinal}" for ordinal in range(spec["replicas"])):
@@ -37,9 +37,9 @@ class Repair(unittest.TestCase):
         return json.loads(self.ask("plan", "-o", "json", settings=settings).stdout)["stages"]
 
     def test_crash_looping_bookies_are_updated_first(self):
-        self.assertEqual(len(self.stages(CHANGE)), 1)
+        self.assertEqual([stage["component"] for stage in self.stages(CHANGE)], ["bookie", "autoRecovery"])
         self.crash()
-        (stage,) = self.stages({**CHANGE, **sizes(journal="20Gi")})
+        (stage, _) = self.stages({**CHANGE, **sizes(journal="20Gi")})
         (held,) = [one for action in stage["actions"] for one in action.get("manifests", []) if one["kind"] == "StatefulSet"]
         self.assertEqual(held["spec"]["updateStrategy"], {"type": "OnDelete"})
         self.assertIn("journal-bk-bookie-1", json.dumps(stage["actions"]))

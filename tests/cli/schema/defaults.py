@@ -276,6 +276,7 @@ def prose_defaults():
         STORAGE + ".filesystem.persistentVolumeClaimTemplate": claim(tier2["spec"]),
         BK + ".affinity": stateful_affinity("bookie", "bookie"),
         BK + ".jvmOptions.memoryOpts": memory_shares("bookie", "BOOKIE_MEM_OPTS"),
+        BK + ".autoRecoveryResources": resources("autoRecovery"),
         BK + ".jvmOptions.extraOpts": f"`{' '.join(re.findall(r'-XX[^ ]+', config('bookie', {BK + '.resources.requests.cpu': 1})['BOOKIE_EXTRA_OPTS']))}`",
         BK + ".metrics": switch("bookie", "BK_enableStatistics", {BK + ".metrics": {}}, no_metrics),
         BK + ".metrics.port": metrics_ports(),

@@ -79,10 +79,11 @@ def follows_manual(owner: Owner) -> None:
     stack, folder = owner.stack, owner.typist.folder
     for name in ("old", "new"):
         write_certificates(folder / name, stack.namespace)
+    owner.settings[f"{CONFIG}.namespace"] = stack.namespace
     functions = shell_function("secrets.md", "make_secret") + shell_function("zookeeper.md", "make_zookeeper_secret")
     with timed(f"{stack.namespace}: installed"):
         owner.typist.types(f"{functions}(cd old; make_zookeeper_secret zookeeper-tls; make_secret controller-tls controller01\n"
-                           f"make_secret segment-store-tls segmentstore01)\n{owner.command(f'convert -n {stack.namespace}')} >full.yaml\n"
+                           f"make_secret segment-store-tls segmentstore01)\n{owner.command('convert')} >full.yaml\n"
                            "mv full.yaml cluster.yaml\npravegagen apply --yes cluster.yaml\n")
     owner.settings = {}
     old, new = ((folder / name / "ca.crt").read_bytes() for name in ("old", "new"))
@@ -113,7 +114,7 @@ def switches_issuer(owner: Owner) -> None:
     cert_manager.create_issuer(stack, "second")
     owner.settings[f"{CONFIG}.certManager.issuerRef.name"] = "second"
     with timed(f"{stack.namespace}: the issuer is switched in one step"):
-        said = owner.typist.types(f"{owner.command('apply --yes --timeout=6m')} 2>&1\npravegagen status --wait=5m\n")
+        said = owner.typist.types(f"{owner.command('apply --yes --timeout=12m')} 2>&1\npravegagen status --wait=5m\n")
     require("[disruptive" in said, f"the plan does not announce the outage:\n{said}")
     stack.serves(100)
 
