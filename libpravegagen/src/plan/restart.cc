@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "compare/fixed_fields.h"
 #include "compare/workload_change.h"
 #include "operations/steps.h"
 #include "plan/creation.h"

@@ -2,16 +2,18 @@
 from __future__ import annotations
 
 import concurrent.futures
+import json
 import os
 import pathlib
+import re
 
 from auto_recovery import restarts
-from cluster import Cluster, Failed, timed, wait_until
+from cluster import Cluster, Failed, Stack, timed, wait_until
 from load import PRAVEGA_BOOKIES, Client, summary
 from moves import BK, POLICIES, TWO_COPIES, Owner
 from recovery import released_command
 from repairs import require
-from with_operator import KINDS, OPERATOR, apply_file, install_operator, wait_ready
+from with_operator import KINDS, OPERATOR, apply_file, install_operator, resources, wait_ready
 
 COMMIT = "7c1c3eb2"
 SETTINGS = {"apply": {**PRAVEGA_BOOKIES, **POLICIES}, "kubectl": {}, "operator": {}}
@@ -28,6 +30,16 @@ def install_released(owner: Owner, way: str) -> None:
     owner.stack.wait(600)
 
 
+def approve_update(stack: Stack) -> None:
+    """The operator restarts no pod for a new release until the user approves its plan."""
+    def digests() -> list[str]:
+        return re.findall(r"pravegagen\.io/approve=\w+", json.dumps([one.get("status") for one in resources(stack)]))
+
+    wait_until("the operator asks for approval", 180, lambda: "" if digests() else "not yet")
+    stack.kubectl("annotate", "pravegacluster", "--all", digests()[0])
+    wait_until("the operator starts the plan", 180, lambda: " ".join(digests()))
+
+
 def update(owner: Owner, way: str, pravegagen: pathlib.Path) -> None:
     stack = owner.stack
     with timed(f"{way}: {COMMIT} installs the cluster"):
@@ -38,6 +50,7 @@ def update(owner: Owner, way: str, pravegagen: pathlib.Path) -> None:
     with timed(f"{way}: updated"):
         if way == "operator":
             install_operator(stack.cluster, pravegagen)
+            approve_update(stack)
             wait_ready(stack)
         elif way == "apply":
             owner.typist.types(f"{owner.command('apply --yes')}\n{owner.command('diff --from-cluster')}\n")
