@@ -63,7 +63,7 @@ def test_example_operator(start_plane, tmp_path):
 
     assert run_until_done() > 20
     installed = objects(plane)
-    assert sum(one["kind"] in ("StatefulSet", "Deployment") for one in installed) == 4
+    assert sum(one["kind"] in ("StatefulSet", "Deployment") for one in installed) == 5
     assert {one["metadata"]["ownerReferences"][0]["uid"] for one in installed} == {uid}
     assert [one["metadata"]["name"] for one in installed if one["metadata"].get("annotations", {}).get("example.com/team") == "payments"] == [
         "streams-pravega-controller"]

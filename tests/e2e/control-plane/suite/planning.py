@@ -17,7 +17,7 @@ from .live import PATIENCE, NotYet, Watch, ready, wait_until
 from .report import Timer
 
 COMPONENTS = {"zookeeper": "zookeeper", "bookie": "bookie", "segment-store": "segment store", "controller": "controller",
-              "pravega-segmentstore": "segment store", "pravega-controller": "controller"}
+              "pravega-segmentstore": "segment store", "pravega-controller": "controller", "autorecovery": "AutoRecovery"}
 KINDS = "sts,deploy,svc,cm,pdb,sa,pvc,job,role,rolebinding,networkpolicy,secret"
 PLANS = pathlib.Path(__file__).resolve().parent.parent / "plans"
 
