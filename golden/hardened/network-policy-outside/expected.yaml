@@ -560,7 +560,6 @@ spec:
   - ports:
     - port: 2003
       protocol: TCP
-  ingress: []
   podSelector:
     matchLabels:
       app: bookkeeper-autorecovery

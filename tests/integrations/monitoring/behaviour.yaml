@@ -1,5 +1,5 @@
 # What promtool runs the alerts of golden/hardened/monitoring against: three ZooKeeper members, four bookies (ensemble 3,
-# write quorum 3, ack quorum 2), three segment stores, two controllers. One sample a minute.
+# write quorum 3, ack quorum 2), three segment stores, two controllers, AutoRecovery. One sample a minute.
 #
 # Each case changes some series of `healthy` and says which alerts fire at a time, with what labels, and what stands in
 # the places of their texts. No other alert may fire then.
@@ -8,16 +8,19 @@ healthy:
   kube_statefulset_status_replicas_ready{namespace="streams",statefulset="bk-bookie"}: 4x180
   kube_statefulset_status_replicas_ready{namespace="streams",statefulset="pv-pravega-segment-store"}: 3x180
   kube_deployment_status_replicas_ready{namespace="streams",deployment="pv-pravega-controller"}: 2x180
+  kube_deployment_status_replicas_ready{namespace="streams",deployment="bk-autorecovery"}: 1x180
   kube_statefulset_created{namespace="streams",statefulset="zk"}: -86400x180
   kube_statefulset_created{namespace="streams",statefulset="bk-bookie"}: -86400x180
   kube_statefulset_created{namespace="streams",statefulset="pv-pravega-segment-store"}: -86400x180
   kube_deployment_created{namespace="streams",deployment="pv-pravega-controller"}: -86400x180
+  kube_deployment_created{namespace="streams",deployment="bk-autorecovery"}: -86400x180
   kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="streams",poddisruptionbudget="zk"}: 1x180
   kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="streams",poddisruptionbudget="bk-bookie"}: 1x180
   kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="streams",poddisruptionbudget="pv-segmentstore"}: 1x180
   kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="streams",poddisruptionbudget="pv-pravega-controller"}: 1x180
   up{namespace="streams",pod="zk-0"}: 1x180
   up{namespace="streams",pod="bk-bookie-0"}: 1x180
+  up{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x"}: 1x180
   up{namespace="streams",pod="pv-pravega-segment-store-0"}: 1x180
   up{namespace="streams",pod="pv-pravega-controller-6d4b75cb6d-hwj4x"}: 1x180
   container_memory_rss{namespace="streams",pod="zk-0",container="zookeeper"}: 1500000000x180
@@ -53,8 +56,8 @@ healthy:
   bookie_SERVER_STATUS{namespace="streams",pod="bk-bookie-2"}: 1x180
   bookie_SERVER_STATUS{namespace="streams",pod="bk-bookie-3"}: 1x180
   bookie_ledger_writable_dirs{namespace="streams",pod="bk-bookie-0"}: 2x180
-  replication_replication_worker_rereplicate_count{namespace="streams",pod="bk-bookie-0",success="true"}: 5x180
-  replication_replication_worker_rereplicate_count{namespace="streams",pod="bk-bookie-0",success="false"}: 2x180
+  replication_worker_rereplicate_count{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",success="true"}: 5x180
+  replication_worker_rereplicate_count{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",success="false"}: 2x180
   pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="0"}: 0+30x180
   pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-0",exported_container="1"}: 0+30x180
   pravega_segmentstore_storagewriter_iteration_elapsed_ms_seconds_count{namespace="streams",pod="pv-pravega-segment-store-1",exported_container="2"}: 0+30x180
@@ -102,10 +105,12 @@ cases:
       kube_statefulset_created{namespace="streams",statefulset="bk-bookie"}: 0x180
       kube_statefulset_created{namespace="streams",statefulset="pv-pravega-segment-store"}: 0x180
       kube_deployment_created{namespace="streams",deployment="pv-pravega-controller"}: 0x180
+      kube_deployment_created{namespace="streams",deployment="bk-autorecovery"}: 0x180
       kube_statefulset_status_replicas_ready{namespace="streams",statefulset="zk"}: 1x180
       kube_statefulset_status_replicas_ready{namespace="streams",statefulset="bk-bookie"}: 0x180
       kube_statefulset_status_replicas_ready{namespace="streams",statefulset="pv-pravega-segment-store"}: 0x180
       kube_deployment_status_replicas_ready{namespace="streams",deployment="pv-pravega-controller"}: 0x180
+      kube_deployment_status_replicas_ready{namespace="streams",deployment="bk-autorecovery"}: 0x180
     at: 14m
   - name: a follower is behind
     change: {'synced_followers{namespace="streams",pod="zk-1"}': 2x60 1x100}
@@ -187,16 +192,16 @@ cases:
     fires: {BookieLedgerDirectoryFull: [{labels: {pod: bk-bookie-0}, values: {$value: 1}}]}
   - name: ledgers lack copies
     change:
-      replication_replication_worker_rereplicate_count{namespace="streams",pod="bk-bookie-0",success="true"}: 5x60 5+1x100
+      replication_worker_rereplicate_count{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",success="true"}: 5x60 5+1x100
     at: 85m
     fires: {BookieUnderReplicated: [{values: {'printf "%.0f" $value': 10}}]}
   - name: a new auditor has ledgers copied while bookies restart
     change:
-      replication_replication_worker_rereplicate_count{namespace="streams",pod="bk-bookie-0",success="true"}: 5x60 5+1x8 13x100
+      replication_worker_rereplicate_count{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",success="true"}: 5x60 5+1x8 13x100
     at: 81m
   - name: ledgers cannot be copied
     change:
-      replication_replication_worker_rereplicate_count{namespace="streams",pod="bk-bookie-0",success="false"}: 2x60 2+2x100
+      replication_worker_rereplicate_count{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",success="false"}: 2x60 2+2x100
     at: 100m
     fires:
       BookieUnderReplicated: [{values: {'printf "%.0f" $value': 20}}]
@@ -338,6 +343,10 @@ cases:
     change: {'kube_deployment_status_replicas_ready{namespace="streams",deployment="pv-pravega-controller"}': 2x60 0x100}
     at: 65m
     fires: {ControllerNone: [{}]}
+  - name: AutoRecovery is missing
+    change: {'kube_deployment_status_replicas_ready{namespace="streams",deployment="bk-autorecovery"}': 1x60 0x100}
+    at: 80m
+    fires: {AutoRecoveryMissing: [{values: {$value: 0}}]}
 
   - name: heaps are nearly full
     change:
@@ -361,12 +370,14 @@ cases:
       kube_pod_container_status_restarts_total{namespace="streams",pod="zk-1",container="zookeeper"}: 0x70 1x5 2x100
       kube_pod_container_status_restarts_total{namespace="streams",pod="zk-2",container="zookeeper"}: 0 1 2 3x180
       kube_pod_container_status_restarts_total{namespace="streams",pod="bk-bookie-0",container="bookie"}: 0x70 1x5 2x5 3x100
+      kube_pod_container_status_restarts_total{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x",container="autorecovery"}: 0x70 1 2 3x100
       kube_pod_container_status_restarts_total{namespace="streams",pod="pv-pravega-segment-store-0",container="pravega-segmentstore"}: 9x70 10 11 12 13x100
       kube_pod_container_status_restarts_total{namespace="streams",pod="pv-pravega-controller-6d4b75cb6d-hwj4x",container="pravega-controller"}: 0x70 1 2 3x100
     at: 90m
     fires:
       ZookeeperRestarting: [{labels: {pod: zk-0}, values: {$value: 3}}]
       BookieRestarting: [{labels: {pod: bk-bookie-0}, values: {$value: 3}}]
+      AutoRecoveryRestarting: [{labels: {pod: bk-autorecovery-6d4b75cb6d-hwj4x}, values: {$value: 3}}]
       SegmentStoreRestarting: [{labels: {pod: pv-pravega-segment-store-0}, values: {$value: 4}}]
       ControllerRestarting: [{labels: {pod: pv-pravega-controller-6d4b75cb6d-hwj4x}, values: {$value: 3}}]
   - name: containers are near their limits
@@ -399,21 +410,25 @@ cases:
       kube_statefulset_status_replicas_ready{namespace="streams",statefulset="bk-bookie"}: 4x10 stale
       kube_statefulset_status_replicas_ready{namespace="streams",statefulset="pv-pravega-segment-store"}: 3x10 stale
       kube_deployment_status_replicas_ready{namespace="streams",deployment="pv-pravega-controller"}: 2x10 stale
+      kube_deployment_status_replicas_ready{namespace="streams",deployment="bk-autorecovery"}: 1x10 stale
     at: 40m
     fires:
       ZookeeperUnknown: [{labels: {statefulset: zk}}]
       BookieUnknown: [{}]
+      AutoRecoveryUnknown: [{labels: {deployment: bk-autorecovery}}]
       SegmentStoreUnknown: [{labels: {statefulset: pv-pravega-segment-store}}]
       ControllerUnknown: [{labels: {deployment: pv-pravega-controller}}]
   - name: Prometheus cannot scrape the pods
     change:
       up{namespace="streams",pod="zk-0"}: 0x180
       up{namespace="streams",pod="bk-bookie-0"}: 0x180
+      up{namespace="streams",pod="bk-autorecovery-6d4b75cb6d-hwj4x"}: 0x180
       up{namespace="streams",pod="pv-pravega-segment-store-0"}: 1x10 stale
       up{namespace="streams",pod="pv-pravega-controller-6d4b75cb6d-hwj4x"}: 1x10 stale
     at: 40m
     fires:
       ZookeeperUnscraped: [{}]
       BookieUnscraped: [{}]
+      AutoRecoveryUnscraped: [{}]
       SegmentStoreUnscraped: [{}]
       ControllerUnscraped: [{}]
