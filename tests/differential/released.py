@@ -16,7 +16,7 @@ import tempfile
 import released_cli
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1")  # Oldest first.
+RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "7c1c3eb2")  # Oldest first.
 # The keys are the name of the directory and the command line.
 REJECTED = {
     "custom-storage: render --mode=hardened input.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},

@@ -28,6 +28,7 @@ CORRECTIONS = {
     # The reasons are the same as above.
     "51a3a2b1": {"teardown-bookies-left": ["exit code 0 is now 1"], "teardown-ledger-path": ["exit code 0 is now 1"],
                  "zones-and-affinity": ["exit code 0 is now 5"], "init-all": ["exit code 0 is now 1"], "set-nested-value": ["exit code 3 is now 0"]},
+    "7c1c3eb2": {},
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {

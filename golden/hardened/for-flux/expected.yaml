@@ -44,7 +44,7 @@ data:
         # zoo.cfg overrides the following options. With skipACL, anyone who reaches the AdminServer could download or replace all data.
         # By default, a follower gives a new leader 400 ms to open its port. That leader then waits 20 seconds, which ends clients' sessions.
         # A member that reaches no other one waits up to a minute between its attempts, and it needs two of them to use a new address.
-        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=1000 \
+        for option in admin.{snapshot,restore}.enabled=false leaderConnectDelayDuringRetryMs=1000 leader.maxTimeToWaitForEpoch=2500 \
             fastleader.maxNotificationInterval=5000; do
             [[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS == *"-Dzookeeper.${option%=*}="* ]] || SERVER_JVMFLAGS="-Dzookeeper.$option $SERVER_JVMFLAGS"
         done

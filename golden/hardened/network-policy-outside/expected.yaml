@@ -560,6 +560,16 @@ spec:
   - ports:
     - port: 2003
       protocol: TCP
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app: bookkeeper-autorecovery
+          bookkeeper_cluster: bk
+          component: autorecovery
+    ports:
+    - port: 8080
+      protocol: TCP
   podSelector:
     matchLabels:
       app: bookkeeper-autorecovery

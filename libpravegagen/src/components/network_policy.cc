@@ -50,8 +50,6 @@ void add_network_policy(const WorkloadModel& workload, Component component, Grap
                             {"ingress", policy_rules(model.ingress, "from")},
                             {"podSelector", placement::label_selector(workload.labels.target)},
                             {"policyTypes", Value::list({"Ingress", "Egress"})}});
-  // The API server drops an empty list, and would then count every apply as a change.
-  if (model.ingress.empty()) policy.spec.erase("ingress");
   graph.add(component, Role::network_policy, workload.origin, std::move(policy));
 }
 

@@ -221,6 +221,9 @@ class Network {
     NetworkPolicyModel& recovery = policy_of(*model.auto_recovery);
     recovery.egress = policy.egress;
     if (is_scraped(resource.spec.metrics)) add_scrapers(any_prometheus(), model.http_port.value_or(0), recovery.ingress);
+    if (!recovery.ingress.empty()) return;
+    // Scripts can rely on `ingress` in every policy, and the API server drops an empty list. This rule admits only the pod itself.
+    recovery.ingress = {{{pods(*model.auto_recovery, here)}, {tcp(model.http_port.value_or(model.port))}}};
   }
 
   void segment_store(std::size_t i) {
