@@ -213,7 +213,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.security.tls.enable=true -Dcontroller.security.tls.server.certificate.location=/etc/secret-volume/controller01.pem -Dcontroller.security.tls.server.keyStore.location=/etc/secret-volume/controller01.jks -Dcontroller.security.tls.server.keyStore.pwd.location=/etc/secret-volume/password -Dcontroller.security.tls.server.privateKey.location=/etc/secret-volume/controller01.key.pem -Dcontroller.security.tls.trustStore.location=/etc/secret-volume/ca-cert -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dcontroller.security.tls.enable=true -Dcontroller.security.tls.server.certificate.location=/etc/secret-volume/controller01.pem -Dcontroller.security.tls.server.keyStore.location=/etc/secret-volume/controller01.jks -Dcontroller.security.tls.server.keyStore.pwd.location=/etc/secret-volume/password -Dcontroller.security.tls.server.privateKey.location=/etc/secret-volume/controller01.key.pem -Dcontroller.security.tls.trustStore.location=/etc/secret-volume/ca-cert -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "true"
   WAIT_FOR: zk:2181
@@ -866,7 +866,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 3f3b3bb2e50bc562
+        pravegagen.io/checksum: 9e632dde9214dd37
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -59,7 +59,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pr
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dmyfs.root=/a -Dmyfs.user=pravega -Dpravegaservice.clusterName=pr -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dcontroller.retention.bucket.count=8 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dmyfs.root=/a -Dmyfs.user=pravega -Dpravegaservice.clusterName=pr -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -434,7 +434,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: c8bddc076e78fa15
+        pravegagen.io/checksum: c46aa9a9e664b01d
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -312,7 +312,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=512m -Xmx1g"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=512m -Xmx1g"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -1726,7 +1726,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 499391cae46b07bc
+        pravegagen.io/checksum: f5485e2e6f60e2b9
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -316,7 +316,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.metrics.statistics.enable=true -Dcontroller.metrics.statsD.connect.host=statsd -Dcontroller.metrics.statsD.connect.port=8125 -Dcontroller.metrics.statsD.reporter.enable=true -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dcontroller.metrics.statistics.enable=true -Dcontroller.metrics.statsD.connect.host=statsd -Dcontroller.metrics.statsD.connect.port=8125 -Dcontroller.metrics.statsD.reporter.enable=true -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -1731,7 +1731,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: bb0a2e0a75130121
+        pravegagen.io/checksum: 9e23615172cfd79b
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

@@ -174,7 +174,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.metrics.statistics.enable=true -Dcontroller.metrics.statsD.connect.host=statsd.example.com -Dcontroller.metrics.statsD.connect.port=8125 -Dcontroller.metrics.statsD.reporter.enable=true -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dcontroller.metrics.statistics.enable=true -Dcontroller.metrics.statsD.connect.host=statsd.example.com -Dcontroller.metrics.statsD.connect.port=8125 -Dcontroller.metrics.statsD.reporter.enable=true -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk.example.com:2182
@@ -1583,7 +1583,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 6268ad1fbc50dcf4
+        pravegagen.io/checksum: ce884ab36affcec0
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

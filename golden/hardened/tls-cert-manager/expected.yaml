@@ -497,7 +497,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.zk.connect.security.enable=true -Dcontroller.zk.connect.security.tls.trustStore.location=/etc/zookeeper-tls/truststore.jks -Dcontroller.zk.connect.security.tls.trustStore.pwd.location=/etc/zookeeper-tls/password -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=4 -Dcontroller.health.frequency.seconds=1 -Dcontroller.zk.connect.security.enable=true -Dcontroller.zk.connect.security.tls.trustStore.location=/etc/zookeeper-tls/truststore.jks -Dcontroller.zk.connect.security.tls.trustStore.pwd.location=/etc/zookeeper-tls/password -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -2941,7 +2941,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: d50c61e7bbc128c2
+        pravegagen.io/checksum: 64e6ceb48ec48b6e
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

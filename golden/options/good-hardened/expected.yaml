@@ -319,7 +319,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.container.count=8 -Dcontroller.retention.bucket.count=8 -Dcontroller.security.tls.protocolVersion=TLSv1.2,TLSv1.3 -Dexample.endpoint=https://example.com -Dio.netty.leakDetectionLevel=simple -Dlog.level=debug -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravega.client.auth.method=Basic -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
+  JAVA_OPTS: "-Dcontroller.container.count=8 -Dcontroller.health.frequency.seconds=1 -Dcontroller.retention.bucket.count=8 -Dcontroller.security.tls.protocolVersion=TLSv1.2,TLSv1.3 -Dexample.endpoint=https://example.com -Dio.netty.leakDetectionLevel=simple -Dlog.level=debug -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravega.client.auth.method=Basic -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=256m -Xmx512m"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "false"
   WAIT_FOR: zk-client:2181
@@ -1628,7 +1628,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: c276c10f77cff3a6
+        pravegagen.io/checksum: 74d056880767f4c3
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

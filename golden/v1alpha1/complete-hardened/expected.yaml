@@ -127,7 +127,7 @@ data:
   AUTHORIZATION_ENABLED: "true"
   CLUSTER_NAME: pv
   CONTROLLER_SERVER_PORT: "9090"
-  JAVA_OPTS: "-Dcontroller.auth.tlsEnabled=true -Dcontroller.containerCount=8 -Dcontroller.security.auth.enable=true -Dcontroller.security.pwdAuthHandler.accountsDb.location=/etc/auth-passwd-volume/userdata.txt -Dcontroller.security.tls.enable=true -Dcontroller.security.tls.server.certificate.location=/etc/secret-volume/controller01.pem -Dcontroller.security.tls.server.keyStore.location=/etc/secret-volume/controller01.jks -Dcontroller.security.tls.server.keyStore.pwd.location=/etc/secret-volume/password -Dcontroller.security.tls.server.privateKey.location=/etc/secret-volume/controller01.key.pem -Dcontroller.security.tls.trustStore.location=/etc/secret-volume/ca-cert -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=512m -Xmx1g"
+  JAVA_OPTS: "-Dcontroller.auth.tlsEnabled=true -Dcontroller.containerCount=8 -Dcontroller.health.frequency.seconds=1 -Dcontroller.security.auth.enable=true -Dcontroller.security.pwdAuthHandler.accountsDb.location=/etc/auth-passwd-volume/userdata.txt -Dcontroller.security.tls.enable=true -Dcontroller.security.tls.server.certificate.location=/etc/secret-volume/controller01.pem -Dcontroller.security.tls.server.keyStore.location=/etc/secret-volume/controller01.jks -Dcontroller.security.tls.server.keyStore.pwd.location=/etc/secret-volume/password -Dcontroller.security.tls.server.privateKey.location=/etc/secret-volume/controller01.key.pem -Dcontroller.security.tls.trustStore.location=/etc/secret-volume/ca-cert -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dpravegaservice.clusterName=pv -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=512m -Xmx1g"
   REST_SERVER_PORT: "10080"
   TLS_ENABLED: "true"
   WAIT_FOR: zk-client:2181
@@ -1356,7 +1356,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: 2f94693c6b4dc6ad
+        pravegagen.io/checksum: 06054b12823d2108
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: controller

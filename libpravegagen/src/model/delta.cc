@@ -205,8 +205,10 @@ constexpr DeltaRow kRows[] = {
      "runs AutoRecovery in its own Deployment, and not at all for a single bookie",
      "inside the bookies, it stops all of them when ZooKeeper has no quorum or one ledger is damaged", kProcesses, "0.1"},
     {"D49", "ConfigMap", "data/ZK_RETRY_SLEEP_MS",
-     "makes controllers and segment stores retry a ZooKeeper request after at most 10 seconds",
-     "by default, they can pause for 155 seconds, even if the quorum returns meanwhile", kProcesses, "0.1"},
+     "makes controllers and segment stores retry a ZooKeeper request after at most 10 seconds, and controllers check their health every "
+     "second",
+     "by default, they can pause for 155 seconds after the quorum returns, and a controller reports its readiness up to 10 seconds late",
+     kProcesses, "0.1"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

@@ -227,6 +227,11 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   properties.emplace(kSize, std::to_string(cache));
 }
 
+void add_controller_settings(const TextList& jvm_options, const WorkloadModel& workload, TextMap& properties) {
+  // The health endpoints answer from a cache, which is refreshed every 10 seconds by default. A refresh only reads flags in memory.
+  OfferedProperties{jvm_options, workload, properties}.offer("controller.health.frequency.seconds", "1");
+}
+
 std::int64_t processor_count(const Quantity& cpu_limit) { return std::clamp<std::int64_t>(cpu_limit.value(), 2, 1024); }
 
 void add_processor_count(const WorkloadModel& workload, TextList& jvm_options) {

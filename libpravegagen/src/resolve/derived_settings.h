@@ -22,6 +22,9 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
 void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& links, const WorkloadModel& workload,
                                 const memory::Plan& memory, TextMap& properties);
 
+// Lets the readiness probe see at once that a controller has started its services.
+void add_controller_settings(const TextList& jvm_options, const WorkloadModel& workload, TextMap& properties);
+
 inline constexpr std::string_view kProcessorCountOption = "-XX:ActiveProcessorCount=";
 
 // With one processor, Java selects the serial collector and starts a thread for each asynchronous task, so the result is at least 2.

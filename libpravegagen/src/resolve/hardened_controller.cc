@@ -124,6 +124,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   resolve_security(resource, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
+  add_controller_settings(jvm, workload, options_of_server);
   model.config = {workload.name, workload.labels.object, controller_data(resource, plan, jvm, options_of_server)};
   workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
   name_zookeeper_members(links.zookeeper_members, model.config);

@@ -6,7 +6,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import Cluster, Failed, Stack, wait_until
-from fault_bench import BOOKIE, STORE, ZOOKEEPER, Bench
+from fault_bench import BOOKIE, CONTROLLER, STORE, ZOOKEEPER, Bench
 from health import options
 from load import Client
 
@@ -51,8 +51,13 @@ def recovers(cluster: Cluster, pravegagen: pathlib.Path) -> None:
         return time.time() - returned
 
     def create_stream() -> float:
-        bench.stack.serves(16)
-        return time.time() - returned
+        # A client that started earlier would measure its own pauses between retries, which grow to 20 seconds.
+        bench.stack.kubectl("wait", "--for=jsonpath={.status.readyReplicas}", f"deployment/{CONTROLLER}", "--timeout=5m")
+        print(f"      a controller was ready after {time.time() - returned:.0f} s", flush=True)
+        bench.stack.client("create")
+        created = time.time() - returned
+        bench.stack.client("write:0:16", "read:16")
+        return created
 
     with ThreadPoolExecutor() as pool:
         delays = [task.result() for task in (pool.submit(resume), pool.submit(create_stream))]
@@ -60,7 +65,7 @@ def recovers(cluster: Cluster, pravegagen: pathlib.Path) -> None:
     result = writer.stop()
     restarted = [pod for pod, start in bench.starts().items() if before.get(pod) != start]
     longest = max(sample["wait"] for sample in (report["sample"] for report in writer.history(2000)))
-    print(f"      after the quorum returned, the client wrote again within {delays[0]:.0f} s, and a new client had used a new stream within "
+    print(f"      after the quorum returned, the client wrote again within {delays[0]:.0f} s, and a new client had created a stream within "
           f"{delays[1]:.0f} s\n      longest wait: {longest} s; verified events: {result['sample']['verified']}; restarted: {restarted}", flush=True)
     if longest < OUTAGE_SECONDS / 2:
         raise Failed("the writer did not wait for the quorum, so no ledger was rolled over")
