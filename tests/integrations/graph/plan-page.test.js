@@ -37,7 +37,7 @@ const plans = {
   },
   scale: { words: change("BookkeeperCluster.spec.replicas=5"), header: /1 stage\s+Highest risk: no disruption[^]*1 manifest changed/, marked: ["bookie"] },
   restart: { words: [...change(), "--restart", "controller"], header: /rolling update[^]*components: Controllers$/, marked: ["controller"] },
-  install: { words: [quickstart], header: /\d\d manifests added/, marked: ["controller", "segmentStore", "bookie", "zookeeper"] },
+  install: { words: [quickstart], header: /\d\d manifests added/, marked: ["controller", "segmentStore", "bookie", "zookeeper", "autoRecovery"] },
   blocked: { words: otherStorage, header: /blocked by 1 problem\s+data loss/, marked: ["segmentStore"] },
   accepted: {
     words: [...otherStorage, "--accept", "PVG1907=PravegaCluster/pravega-cluster"], header: /Highest risk: data loss/, marked: ["segmentStore"],
