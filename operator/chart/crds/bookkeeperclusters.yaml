@@ -424,6 +424,33 @@ spec:
               autoRecovery:
                 default: true
                 type: boolean
+              autoRecoveryPodTemplate:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              autoRecoveryResources:
+                properties:
+                  claims:
+                    items:
+                      properties:
+                        name:
+                          type: string
+                        request:
+                          type: string
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    type: array
+                  limits:
+                    additionalProperties:
+                      nullable: true
+                      x-kubernetes-int-or-string: true
+                    type: object
+                  requests:
+                    additionalProperties:
+                      nullable: true
+                      x-kubernetes-int-or-string: true
+                    type: object
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
               blockOwnerDeletion:
                 default: true
                 type: boolean
