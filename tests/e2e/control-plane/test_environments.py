@@ -28,8 +28,8 @@ def test_two_environments(start_plane, pravegagen, tmp_path):
     for name in ("dev", "prod"):
         assert plane.kubectl("create", "namespace", name).returncode == 0
         run(0, "apply", f"--environment={name}", ".")
-    assert ready("dev") == {"zookeeper": 3, "bookie": 3, "store": 2, "controller": 2}
-    assert ready("prod") == {"zookeeper": 3, "bookie": 6, "store": 4, "controller": 2}
+    assert ready("dev") == {"zookeeper": 3, "bookie": 3, "autorecovery": 1, "store": 2, "controller": 2}
+    assert ready("prod") == {"zookeeper": 3, "bookie": 6, "autorecovery": 1, "store": 4, "controller": 2}
 
     assert "PVG1922" in run(1, "apply", "--yes", "-n", "prod", ".")
     base.write_text(base.read_text().replace("controllerReplicas: 2", "controllerReplicas: 3"))
@@ -37,5 +37,5 @@ def test_two_environments(start_plane, pravegagen, tmp_path):
     for name in ("dev", "prod"):
         run(0, "apply", f"--environment={name}", ".")
         run(0, "diff", "--from-cluster", f"--environment={name}", ".")
-    assert ready("dev") == {"zookeeper": 3, "bookie": 3, "store": 2, "controller": 3}
-    assert ready("prod") == {"zookeeper": 3, "bookie": 6, "store": 5, "controller": 3}
+    assert ready("dev") == {"zookeeper": 3, "bookie": 3, "autorecovery": 1, "store": 2, "controller": 3}
+    assert ready("prod") == {"zookeeper": 3, "bookie": 6, "autorecovery": 1, "store": 5, "controller": 3}

@@ -15,7 +15,7 @@ from .planning import BK
 BOOKIES = 5
 CHANGE = {(BK, "spec/annotations"): {"example.com/revision": "2"}}
 APPLY = "pravegagen render input.yaml | {} | kubectl apply --server-side -f -"
-WITHOUT_PARTITION = "grep -vE '^ +(rollingUpdate:|partition: 0)$'"
+WITHOUT_PARTITION = r"sed -zE 's/ +rollingUpdate:\n +partition: 0\n//g'"
 
 
 def plane_without_controller() -> Plane:
