@@ -52,8 +52,10 @@ SCENARIOS = {
         Fault("kube-state-metrics is down", faults.no_state_metrics, each("Unknown") + " AutoRecoveryUnknown"),
         Fault("Prometheus selects no PodMonitor", faults.no_pod_monitors, each("Unscraped") + " AutoRecoveryUnscraped")),
     "crashes": (
+        # AutoRecovery has only one pod, so Prometheus can scrape none while it restarts.
         Fault("servers crash repeatedly", faults.crashes, each("Restarting") + " AutoRecoveryRestarting",
-              f"{each('Missing')} AutoRecoveryMissing SegmentContainersMissing BookieUnderReplicated ZookeeperFollowersBehind"),),
+              f"{each('Missing')} AutoRecoveryMissing AutoRecoveryUnscraped "
+              "SegmentContainersMissing BookieUnderReplicated ZookeeperFollowersBehind"),),
     "capacity": (
         Fault("volumes fill up", partial(faults.filled, percent=85, claims="data-zk-0 ledger-bk-bookie-0 journal-bk-bookie-1 index-bk-bookie-2"),
               "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
