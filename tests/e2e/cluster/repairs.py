@@ -270,7 +270,8 @@ def refuse_data_loss(site: Repairs) -> None:
         said = site.typist.types(f"{site.command(f'apply --yes --replace={pods[0]}')} 2>&1 && exit 1 || true\n")
         require("PVG1915" in said and "no surviving replica" in said and site.claims() == before, said)
     with timed("both were replaced after --accept"):
-        site.apply(" ".join(f"--replace={pod} --accept=PVG1915=Pod/{pod}" for pod in pods))
+        # The segment store stays unready if its containers have lost their logs, so the plan must not wait for it.
+        site.apply(" ".join(f"--replace={pod} --accept=PVG1915=Pod/{pod}" for pod in pods) + " --accept=missing-pods")
         site.stack.kubectl("wait", "--for=condition=Ready", *(f"pod/{pod}" for pod in pods))
     restarted = [pod for pod in site.stack.restarted() if pod.startswith(BOOKIE)]
     require(not restarted, f"these bookies crashed: {restarted}")
