@@ -5,6 +5,7 @@ Left out: how a request reaches the compiler (_module.py), and functions with a 
 from __future__ import annotations
 
 import functools
+import inspect
 import json
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -197,7 +198,7 @@ def _objects(given: Iterable[dict[str, Any]], output: bytes) -> tuple[tuple[Obje
     return tuple(found), output
 
 
-_Overlays = Callable[[Any, list[dict[str, str]]], Any]
+_Overlays = Callable[..., Any]
 #: What an option is called here when it is not the command's word with underscores.
 _WORDS = {"settings": "set", "old_settings": "old-set", "for_": "for"}
 
@@ -239,6 +240,17 @@ def call(
     return _run(line, lists, overlays, shape)
 
 
+def _apply(function: _Overlays, objects: Any, files: list[dict[str, str]]) -> Any:
+    """Calls an overlay function, which need not have a parameter for the files."""
+    try:
+        inspect.signature(function).bind(objects, files)
+    except TypeError:
+        return function(objects)
+    except ValueError:  # Some built-in functions have no signature.
+        pass
+    return function(objects, files)
+
+
 def _run(line: dict[str, Any], lists: dict[str, list[tuple[str, bytes]]], overlays: _Overlays | None, shape: Any) -> Output[Any]:
     if overlays:
         lists = {**lists, "overlaid": []}
@@ -246,7 +258,7 @@ def _run(line: dict[str, Any], lists: dict[str, list[tuple[str, bytes]]], overla
         head, came = _answer(line, lists)
         if not head["overlays"] or overlays is None:
             break
-        changed = overlays(json.loads(came), [one for one in head["overlays"] if one["name"]])
+        changed = _apply(overlays, json.loads(came), [one for one in head["overlays"] if one["name"]])
         lists["overlaid"].append(("<overlays>", json.dumps(changed).encode()))
     diagnostics = tuple(map(_diagnostic, head["diagnostics"]))
     status = head["status"]

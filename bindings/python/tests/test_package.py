@@ -230,6 +230,16 @@ def test_memory_limit() -> None:
         pravegagen.set_memory_limit(0)
 
 
+def test_overlay_with_one_parameter() -> None:
+    def without_budget(objects: Any) -> Any:
+        del objects["zookeeper"]["disruptionBudget"]
+        return objects
+
+    kinds = {one["kind"] for one in pravegagen.call("render", ZK, overlays=without_budget, format="json").json()}
+    assert "StatefulSet" in kinds
+    assert "PodDisruptionBudget" not in kinds
+
+
 def test_overlays() -> None:
     def doubled(objects: Any, overlays: list[dict[str, str]]) -> Any:
         assert [overlay["name"] for overlay in overlays] == ["more.jsonnet"]
