@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <functional>
-#include <limits>
+#include <map>
 #include <numeric>
 
 namespace pvg::survival {
 
 namespace {
-
-constexpr std::int32_t kImpossible = std::numeric_limits<std::int32_t>::min() / 2;
 
 // The most members of one ensemble that a rack can have. Neighbours are in different racks; the last and the first are
 // neighbours too when a write quorum is just two bookies.
@@ -26,43 +24,43 @@ struct Way {
   std::int32_t lost;
 };
 
-std::vector<Way> ways(std::int32_t bookies, RackLoss loss) {
+// A loss that leaves at least `enough` bookies in the rack has no effect, so the number of ways does not grow with the rack.
+std::vector<Way> ways(std::int32_t bookies, std::int32_t enough, RackLoss loss) {
   if (loss.whole) return {{0, 0}, {1, bookies}};
-  std::vector<Way> out;
-  for (std::int32_t lost = 0; lost <= std::min(bookies, loss.count); ++lost) out.push_back({lost, lost});
+  std::vector<Way> out = {{0, 0}};
+  for (std::int32_t lost = std::max(bookies - enough, 0) + 1; lost <= std::min(bookies, loss.count); ++lost) out.push_back({lost, lost});
   return out;
 }
 
-// The worst sum of what each rack has left, over all ways to lose so much.
-std::int32_t least(const Racks& racks, RackLoss loss, const std::function<std::int32_t(std::int32_t left)>& value) {
-  constexpr std::int32_t kUnreached = std::numeric_limits<std::int32_t>::max() / 2;
-  std::vector<std::int32_t> best(static_cast<std::size_t>(loss.count) + 1, kUnreached);
-  best[0] = 0;
+// The smallest loss with which the racks so far reach each sum.
+using Costs = std::map<std::int32_t, std::int32_t>;
+
+void extend(const Costs& from, const Way& way, std::int32_t value, RackLoss loss, Costs& to) {
+  for (const auto& [sum, spent] : from) {
+    if (spent + way.cost > loss.count) continue;
+    std::int32_t& slot = to.try_emplace(sum + value, spent + way.cost).first->second;
+    slot = std::min(slot, spent + way.cost);
+  }
+}
+
+// Returns the fewest bookies that a loss can leave, if at most `most` of each rack count.
+std::int32_t least(const Racks& racks, RackLoss loss, std::int32_t most) {
+  Costs best = {{0, 0}};
   for (const std::int32_t bookies : racks.bookies) {
-    std::vector<std::int32_t> next(best.size(), kUnreached);
-    for (const Way& way : ways(bookies, loss)) {
-      for (std::size_t spent = 0; spent + static_cast<std::size_t>(way.cost) < best.size(); ++spent) {
-        std::int32_t& slot = next[spent + static_cast<std::size_t>(way.cost)];
-        slot = std::min(slot, best[spent] + value(bookies - way.lost));
-      }
-    }
+    Costs next;
+    for (const Way& way : ways(bookies, most, loss)) extend(best, way, std::min(bookies - way.lost, most), loss, next);
     best = std::move(next);
   }
-  return *std::min_element(best.begin(), best.end());
+  return best.begin()->first;
 }
 
 }  // namespace
 
 std::int32_t required_racks(const LedgerModel& ledgers) { return std::min(ledgers.write_quorum, ledgers.racks); }
 
-std::int32_t racks_left(const Racks& racks, RackLoss loss) {
-  return least(racks, loss, [](std::int32_t left) { return left > 0 ? 1 : 0; });
-}
+std::int32_t racks_left(const Racks& racks, RackLoss loss) { return least(racks, loss, 1); }
 
-std::int32_t ensemble_left(const Racks& racks, RackLoss loss) {
-  const std::int32_t most = most_of_a_rack(racks.ledgers);
-  return least(racks, loss, [most](std::int32_t left) { return std::min(left, most); });
-}
+std::int32_t ensemble_left(const Racks& racks, RackLoss loss) { return least(racks, loss, most_of_a_rack(racks.ledgers)); }
 
 // For an ensemble with m members in a rack of n bookies of which l are lost: at worst l + m - n members find no other
 // bookie in their rack, and each takes a rack that the ensemble is not in. The worst case over all m and l is found
@@ -71,25 +69,20 @@ std::int32_t irreplaceable(const Racks& racks, RackLoss loss) {
   const std::int32_t members = racks.ledgers.ensemble;
   if (members > std::accumulate(racks.bookies.begin(), racks.bookies.end(), 0)) return 0;
   const std::int32_t most = most_of_a_rack(racks.ledgers);
-  using Line = std::vector<std::int32_t>;
-  std::vector<Line> best(static_cast<std::size_t>(members) + 1, Line(static_cast<std::size_t>(loss.count) + 1, kImpossible));
+  std::vector<Costs> best(static_cast<std::size_t>(members) + 1);  // By the number of members in the racks so far.
   best[0][0] = 0;
   for (const std::int32_t n : racks.bookies) {
-    std::vector<Line> next(best.size(), Line(best[0].size(), kImpossible));
+    std::vector<Costs> next(best.size());
     for (std::int32_t m = 0; m <= std::min({n, most, members}); ++m) {
-      for (const Way& way : ways(n, loss)) {
+      const auto placed = static_cast<std::size_t>(m);
+      for (const Way& way : ways(n, std::max(m, 1), loss)) {
         const std::int32_t value = std::max(0, way.lost + m - n) - (m == 0 && way.lost < n ? 1 : 0);
-        for (std::size_t i = 0; i + static_cast<std::size_t>(m) < best.size(); ++i) {
-          for (std::size_t j = 0; j + static_cast<std::size_t>(way.cost) < best[0].size(); ++j) {
-            std::int32_t& slot = next[i + static_cast<std::size_t>(m)][j + static_cast<std::size_t>(way.cost)];
-            slot = std::max(slot, best[i][j] + value);
-          }
-        }
+        for (std::size_t i = 0; i + placed < best.size(); ++i) extend(best[i], way, value, loss, next[i + placed]);
       }
     }
     best = std::move(next);
   }
-  return std::max(0, *std::max_element(best.back().begin(), best.back().end()));
+  return best.back().empty() ? 0 : std::max(0, best.back().rbegin()->first);
 }
 
 std::int32_t copies_lost(const Racks& racks, RackLoss loss) {
