@@ -9,6 +9,7 @@
 #include "value/document_builder.h"
 #include "value/json_reader.h"
 #include "value/source_split.h"
+#include "value/yaml_problem.h"
 #include "value/yaml_reader.h"
 
 namespace pvg {
@@ -135,7 +136,12 @@ Diagnostic SourceReader::syntax_error(const JsonProblem& problem) const {
   const std::size_t begin = std::min(problem.offset, text_.size());
   const std::size_t end = begin < text_.size() ? begin + utf8_length_at(text_, begin) : begin;
   const Span span{static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(end)};
-  return {Code::syntax, Severity::error, {}, Location{source_, span}, problem.message, problem.hint, {}, false};
+  Diagnostic out{Code::syntax, Severity::error, {}, Location{source_, span}, problem.message, problem.hint, {}, false};
+  if (text_.substr(begin).starts_with("//") || text_.substr(begin).starts_with("/*")) {
+    out.message = kSlashComment;
+    out.hint = kSlashCommentHint;
+  }
+  return out;
 }
 
 // Text that is neither: what its first characters promise decides which of the two errors is told.

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "text/printable.h"
+#include "text/trim.h"
 #include "text/utf8.h"
 
 namespace pvg {
@@ -207,6 +208,10 @@ Diagnostic describe_yaml_problem(std::string_view text, const YamlProblem& probl
   sharpen(wanted, text, problem);
   if (has_false_space(line_at(text, wanted.offset)) || has_false_space(line_before(text, wanted.offset))) {
     wanted.hint = "replace the Unicode space character (such as a no-break space) on this line or the line above with an ordinary space";
+  }
+  for (const std::string_view line : {trim(line_before(text, wanted.offset)), trim(line_at(text, wanted.offset))}) {
+    if (line.starts_with("//") || line.starts_with("/*"))
+      wanted = {static_cast<std::size_t>(line.data() - text.data()), std::string(kSlashComment), std::string(kSlashCommentHint)};
   }
   blame_open_bracket(wanted, text, problem);
   if (wanted.offset >= text.size()) wanted.offset = end_of_content(text);

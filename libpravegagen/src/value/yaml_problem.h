@@ -8,6 +8,9 @@
 
 namespace pvg {
 
+inline constexpr std::string_view kSlashComment = "neither JSON nor YAML has comments that start with '/'";
+inline constexpr std::string_view kSlashCommentHint = "remove the comment, or use a YAML file and start the comment with #";
+
 // libyaml's finding: its own words, where it stopped, and where the thing began that it was reading then.
 struct YamlProblem {
   std::string_view problem;

@@ -185,6 +185,11 @@ bool YamlReader::refuse_rest() {
   if (!parser_.next(event.raw())) return stop_at_problem();
   if (event->type == YAML_STREAM_END_EVENT) return true;
   const auto begin = static_cast<std::uint32_t>(offsets_.offset(event->start_mark.index));
+  if (begin > 0 && char_at(begin - 1) == '\r') {
+    report(Code::syntax, in_source(begin, begin), "the lines end with CR alone, so kubectl would not split the documents here",
+           "save the file with LF or CRLF line ends");
+    return false;
+  }
   report(Code::syntax, in_source(begin, begin), "this text comes after the end of the previous document, so kubectl would ignore it",
          "start the next document with a --- line");
   return false;

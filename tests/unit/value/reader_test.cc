@@ -54,7 +54,7 @@ TEST(Reader, WhatKubectlWouldDropIsAnError) {
   EXPECT_EQ(tree("a: 1\n...\n# x\n"), "{a: 1}");
   EXPECT_EQ(errors("a: 1\n...\nb: 2\n"), "PVG1001 3:1 this text is not part of the document above");
   EXPECT_EQ(errors("  a: 1\nb: 2\n"), "PVG1001 2:1 this text is not part of the document above");
-  EXPECT_EQ(errors("a: 1\r---\rb: 2"), "PVG1001 1:6 this text comes after the end of the previous document, so kubectl would ignore it");
+  EXPECT_EQ(errors("a: 1\r---\rb: 2"), "PVG1001 1:6 the lines end with CR alone, so kubectl would not split the documents here");
 }
 
 TEST(Reader, AfterASyntaxErrorTheRestIsLeft) {
