@@ -118,6 +118,9 @@ lane_test(handover-current NEEDS servers LOCKS maven COMMAND sh -c "\"$@\" | cmp
   ${python} scripts/generate/handover)
 lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
 lane_test(all-deployment-routes SECONDS 120 COMMAND ${python} tests/cli/routes/deployments.py ${tool} --all)
+set(combinations tests/cli/graph/test_combinations.py)
+lane_test(all-combinations SECONDS 150 COMMAND ${python} ${pytest} -s --thorough ${combinations}::test_larger_combinations
+  ${combinations}::test_checker_finds_the_faults_of_7c1c3eb2)
 lane_test(released-inputs COMMAND ${python} tests/differential/released.py ${tool})
 
 lane(sanitizers pull-requests "The unit tests, the CLI cases, the executor and the operator's logic under ASan and UBSan")
@@ -246,7 +249,7 @@ node_lane(ensemble-scenarios "the scenarios of ZooKeeper, and the faults that th
 node_lane(zookeeper "ZooKeeper on its own" standalone-zookeeper smaller without-size-job impatient empty-zone operator-solr-hardened
   operator-solr-operator blocked-member)
 node_lane(credentials "users, certificates and tokens" secrets renewal token-plugin)
-node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies)
+node_lane(network "NetworkPolicies, clients and changed addresses" closed-ports clients dependencies two-namespaces)
 node_lane(failures "lost nodes and full volumes" power waiting full-journal full-journals full-ledgers)
 node_lane(auto-recovery "AutoRecovery, and its move out of the bookies" lost-bookie damaged-ledger update-7c1c3eb2)
 node_lane(quorum-loss "ZooKeeper without a quorum" pause-quorum pause-quorum-4.14 quorum-return)

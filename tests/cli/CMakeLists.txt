@@ -5,4 +5,11 @@ pravegagen_pytest(bookie-jobs cli jobs SAMPLED)
 # No report contains the value of a secret property.
 pravegagen_pytest(secrets cli secrets)
 # The edges of the object graph, and overlays that break them.
-pravegagen_pytest(edges cli test_edges.py)
+pravegagen_pytest(edges cli graph/test_edges.py)
+# The checks of the final graph and of conflicts, by every route.
+pravegagen_pytest(final-graph cli graph/test_final_graph.py)
+pravegagen_pytest(conflicts cli graph/test_conflicts.py)
+# An independent checker examines every pair of features.
+pravegagen_pytest(combinations cli graph/test_combinations.py::test_pair)
+# Another spelling of a deployment changes no verdict.
+pravegagen_pytest(spellings cli graph/test_spellings.py SAMPLED)

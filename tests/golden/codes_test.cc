@@ -25,8 +25,6 @@ TEST(Codes, EachIsInACase) {
     if (facts.code == Code::terminating_claims || facts.code == Code::unfinished_change || facts.code == Code::failed_snapshots) continue;
     // Only a plan reports it, so the CLI case `environments` has it.
     if (facts.code == Code::no_environment) continue;
-    // It requires Jsonnet, so tests/cli/test_edges.py has it.
-    if (facts.code == Code::broken_edge) continue;
     EXPECT_NE(all.find("[" + code_text(facts.code) + "]"), std::string::npos)
         << code_text(facts.code) << " (" << facts.name << ") is in no case of golden/";
   }

@@ -198,6 +198,9 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
     object.find("metadata")->set("name", name);
     object.find("metadata")->set("namespace", namespace_);
     for (const pvg::Member& label : members(at(config, "commonLabels"))) set_metadata_entry(object, "labels", label.key, label.value);
+    for (const pvg::Member& one : members(at(config, "commonAnnotations"))) {
+      if (annotation_text(object, one.key).empty()) set_metadata_entry(object, "annotations", one.key, one.value);
+    }
     set_metadata_entry(object, "labels", "app.kubernetes.io/name", kHookName);
     set_metadata_entry(object, "annotations", kWaveAnnotation, std::to_string(wave));
     out.push_back(written_anew(object));

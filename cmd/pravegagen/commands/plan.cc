@@ -31,8 +31,13 @@ int run_plan(const Arguments& arguments) {
   Inputs now;
   pvg::OldState state = pvg::OldState::resources;
   if (const Failure failure = read_both_inputs(arguments, request, old, now, state)) return io_failure(*failure);
+  Failure unwritten;
+  request.options.take_output = [&](std::string_view part) {
+    if (!unwritten) unwritten = write_all(STDOUT_FILENO, part, "<stdout>");
+  };
   pvg::Value::List unmasked;
   const pravegagen::Result result = call("plan", request, now.list, old.list, state, &unmasked);
+  if (unwritten) return io_failure(*unwritten);
   const int code = print_result(result, arguments);
   note_secrets(unmasked, arguments);
   if (const std::string flags = pvg::join(Connection(arguments).flags(), " "); code == kSuccess && !flags.empty()) {

@@ -122,8 +122,9 @@ class FleetRun {
     for (bool changed = true; changed;) {
       changed = false;
       const std::vector<State> before = states_;
-      for (const FleetClaims::Collision& collision : claims_.collisions(claims_of)) {
+      for (const FleetClaims::Collision& collision : claims_.collisions(claims_of, programs_, request_.options.strict)) {
         if (said.insert(collision.message).second) print_messages(collision.message);
+        if (!collision.is_error) continue;
         // What is there already stays as it is when something new comes into its way.
         const auto is_coming = [&](std::size_t program) { return before[program] == State::coming; };
         const bool is_new = is_coming(collision.first) || is_coming(collision.second);
@@ -263,17 +264,6 @@ class FleetRun {
     return std::string(is_below ? name.substr(folder_.size() + 1) : name);
   }
 
-  [[nodiscard]] std::vector<RecordedClaim> recorded(const pravegagen::Result& result) const {
-    std::vector<RecordedClaim> out;
-    for (const pravegagen::Claim& claim : result.claims()) {
-      std::string what(claim.what);
-      std::replace_if(what.begin(), what.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, '?');
-      out.push_back({std::string(claim.kind), std::move(what),
-                     below_folder(claim.file) + ":" + std::to_string(claim.line) + ":" + std::to_string(claim.column)});
-    }
-    return out;
-  }
-
   State fail(std::size_t program, const Failure& failure, std::string& messages) {
     messages += "pravegagen: " + *failure + "\n";
     return keep_claims(program, State::failed);
@@ -317,7 +307,8 @@ class FleetRun {
     if (result.status() == pravegagen::Status::invalid_input) return keep_claims(index, State::invalid);
     if (!result.ok()) return fail(index, std::string(pravegagen::status_text(result.status())), messages);
     record.output = sha256(result.output());
-    record.claims = recorded(result);
+    record.claims = recorded_claims(result);
+    for (RecordedClaim& claim : record.claims) claim.place = below_folder(claim.place);
     const bool is_there = record.input == kOverlaid && folder.read(Stage::present) == record;
     if (!is_there) {
       if (const Failure failure = folder.prepare(record, result.output())) return fail(index, failure, messages);

@@ -8,9 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "fleet/fleet_programs.h"
 #include "fleet/fleet_record.h"
 
 namespace cli {
+
+// The place of each claim has the path of its file, as the input names it.
+[[nodiscard]] std::vector<RecordedClaim> recorded_claims(const pravegagen::Result& result);
 
 class FleetClaims {
  public:
@@ -22,10 +26,14 @@ class FleetClaims {
   struct Collision {
     std::size_t first = 0;
     std::size_t second = 0;
-    std::string message;  // a line about the second's place, and one with the way out
+    std::string message;
+    // Deployments in different Kubernetes clusters can have the same node ports without saying so, so that conflict is a warning.
+    bool is_error = true;
   };
   using ClaimsOf = std::function<std::vector<RecordedClaim>(std::size_t program)>;
-  [[nodiscard]] std::vector<Collision> collisions(const ClaimsOf& claims_of) const;
+  // Returns one collision for each pair of source locations.
+  [[nodiscard]] std::vector<Collision> collisions(const ClaimsOf& claims_of, const std::vector<FleetProgram>& programs,
+                                                  bool is_strict) const;
 
  private:
   std::vector<std::vector<std::uint64_t>> of_program_;

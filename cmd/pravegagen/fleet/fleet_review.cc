@@ -7,6 +7,7 @@
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/request.h"
+#include "fleet/fleet_claims.h"
 #include "fleet/fleet_programs.h"
 #include "io/files.h"
 #include "io/inputs.h"
@@ -63,6 +64,39 @@ Arguments arguments_of(const Arguments& given, const Side& old, const FleetProgr
   return out;
 }
 
+// The facts about a deployment that only a rendering shows.
+struct Survey {
+  std::vector<RecordedClaim> claims;
+  bool has_own_overlays = false;  // An overlay can import any file, so equal input files do not prove that nothing has changed.
+};
+
+// The command itself reports the errors of the deployment.
+Survey survey(const Arguments& arguments) {
+  Survey out;
+  Inputs inputs;
+  if (read_inputs(arguments, inputs)) return out;
+  Request request = request_of(arguments);
+  request.options.claims = true;
+  request.options.strict = false;
+  request.options.overlay = [&out, apply = request.options.overlay](const std::string& objects, const auto& overlays, std::string& answer) {
+    out.has_own_overlays = std::ranges::any_of(overlays, [](const pvg::Overlay& overlay) { return !overlay.config.empty(); });
+    return apply(objects, overlays, answer);
+  };
+  out.claims = recorded_claims(call("render", request, inputs.list));
+  return out;
+}
+
+int report_conflicts(const std::vector<FleetProgram>& programs, const std::vector<Survey>& surveys, bool is_strict) {
+  FleetClaims claims(programs.size());
+  for (std::size_t i = 0; i < programs.size(); ++i) claims.set(i, surveys[i].claims);
+  int code = kSuccess;
+  for (const FleetClaims::Collision& collision : claims.collisions([&](std::size_t i) { return surveys[i].claims; }, programs, is_strict)) {
+    print_messages(collision.message);
+    if (collision.is_error) code = kInvalidInput;
+  }
+  return code;
+}
+
 }  // namespace
 
 int review_fleet(const Arguments& arguments, const Review& review) {
@@ -81,10 +115,12 @@ int review_fleet(const Arguments& arguments, const Review& review) {
   }
   int worst = now.fleet.problems.empty() ? kSuccess : kInvalidInput;
   std::size_t same = 0;
+  std::vector<Survey> surveys;
   for (const FleetProgram& program : now.fleet.programs) {
     const FleetProgram* before = program_of(old, program.name);
+    surveys.push_back(survey(arguments_of(arguments, old, nullptr, now, program)));
     bool is_same = false;
-    if (before != nullptr && !arguments.has("old-mode")) {
+    if (before != nullptr && !surveys.back().has_own_overlays && !arguments.has("old-mode")) {
       if (const Failure failure = compare(old, *before, now, program, is_same)) return io_failure(*failure);
     }
     if (is_same) {
@@ -95,6 +131,7 @@ int review_fleet(const Arguments& arguments, const Review& review) {
     if (const Failure failure = write_all(review.descriptor, title, "<stdout>")) return io_failure(*failure);
     worst = std::max(worst, review.run(arguments_of(arguments, old, before, now, program)));
   }
+  worst = std::max(worst, report_conflicts(now.fleet.programs, surveys, arguments.has("strict")));
   const std::size_t count = now.fleet.programs.size();
   std::string summary = std::to_string(count) + (count == 1 ? " deployment" : " deployments");
   if (arguments.has("old")) summary += ", " + std::to_string(same) + " unchanged";

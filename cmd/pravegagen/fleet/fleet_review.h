@@ -14,7 +14,7 @@ struct Review {
 };
 
 // Runs the command for each program, with its files as operands and those that it had as --old, which is an empty list for a new one.
-// Programs that are as they were are passed over. The exit code is the worst one. Throws UsageError.
+// It skips unchanged programs, but checks all for conflicts. The exit code is the worst one. Throws UsageError.
 [[nodiscard]] int review_fleet(const Arguments& arguments, const Review& review);
 
 }  // namespace cli

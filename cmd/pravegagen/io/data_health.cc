@@ -19,7 +19,8 @@ namespace {
 
 // Prints only these settings, because the other JVM options can contain passwords.
 constexpr const char* kQuerySegmentStore = R"(echo "WAIT_FOR=$WAIT_FOR"
-printf '%s\n' $JAVA_TOOL_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
+printf '%s\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $JAVA_OPTS $PRAVEGA_SEGMENTSTORE_OPTS $_JAVA_OPTIONS |
+  tr -d "\"'" | grep -E '^-Dbookkeeper.(ensemble.size|bkEnsembleSize)=')";
 
 // kubectl hangs if the node of the pod is lost. The clusters are queried in parallel, so these limits bound the whole command.
 constexpr std::chrono::seconds kTimePerCall(8);

@@ -633,9 +633,6 @@ spec:
     - port: 2182
       protocol: TCP
   - ports:
-    - port: 8125
-      protocol: UDP
-  - ports:
     - port: 443
       protocol: TCP
     - port: 6443
@@ -645,6 +642,9 @@ spec:
         cidr: 10.0.0.1/32
     - ipBlock:
         cidr: fd00::1/128
+  - ports:
+    - port: 8125
+      protocol: UDP
   ingress:
   - ports:
     - port: 12345

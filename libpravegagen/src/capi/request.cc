@@ -9,6 +9,7 @@
 #include "capi/capi_result.h"
 #include "capi/interface.h"
 #include "catalog/masked_diagnostics.h"
+#include "commands/environments.h"
 #include "program/render_matrix.h"
 #include "program/settings.h"
 #include "text/trim.h"
@@ -131,6 +132,7 @@ pvg_status perform(Request &request, std::vector<Source> sources, std::vector<So
   }
   const std::optional<std::string> &name = request.options.environment;
   const TextList selected = name ? environment_settings(sources, 0, *name, nullptr, problems) : TextList();
+  if (name) request.options.other_environments = other_environments(sources, request.options);
   const TextList settings = joined(selected, request.settings);
   sources = with_settings(std::move(sources), settings, problems);
   request.source_count = sources.size();

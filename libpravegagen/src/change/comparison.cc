@@ -53,21 +53,6 @@ bool Finding::is_same(const Finding& other) const {
   return code == other.code && verdict == other.verdict && object == other.object && subject == other.subject && cluster == other.cluster;
 }
 
-effective::ServerConfig server_config(const ComparedObject& workload, std::initializer_list<const ObjectIndex*> indexes) {
-  const auto find = [&](std::string_view kind, std::string_view name) -> const Value* {
-    ComparedObject wanted{"v1", std::string(kind), workload.namespace_, std::string(name), nullptr, {}};
-    for (const ObjectIndex* index : indexes) {
-      if (const ComparedObject* found = index->find(wanted)) return &found->tree;
-    }
-    wanted.namespace_.clear();
-    for (const ObjectIndex* index : indexes) {
-      if (const ComparedObject* found = kind == "PersistentVolume" ? index->find(wanted) : nullptr) return &found->tree;
-    }
-    return nullptr;
-  };
-  return effective::server_config(workload.tree, workload.namespace_, find).value_or(effective::ServerConfig());
-}
-
 std::string title(const ComparedObject& object) { return concat({object.kind, "/", object.name}); }
 
 Comparison::Comparison(const Input& compared)
@@ -75,8 +60,7 @@ Comparison::Comparison(const Input& compared)
       before(input.before.objects),
       after(input.after.objects),
       old_context(input.before.context),
-      new_context(input.after.context),
-      ensembles({&input.before.objects, &input.after.objects, &input.before.context}) {
+      new_context(input.after.context) {
   for (const ComparedObject& object : input.before.objects) {
     if (runs_server(object)) clusters[cluster_of(object)].before.push_back(&object);
   }
@@ -127,6 +111,15 @@ Server Comparison::old_server(const ComparedObject& workload) const {
 // An object that the new input no longer has still exists in the cluster.
 Server Comparison::new_server(const ComparedObject& workload) const {
   return {workload, server_config(workload, {&after, &new_context, &old_context, &before})};
+}
+
+const effective::ServerIndex& Comparison::old_writers() {
+  if (!old_writers_) {
+    const bool is_live = std::ranges::any_of(input.before.context, is_workload);
+    old_writers_ =
+        server_index(is_live ? input.before.context : input.before.objects, Component::segment_store, {&before, &old_context, &after});
+  }
+  return *old_writers_;
 }
 
 bool Comparison::exists(const ComparedObject& object) const {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "change/ensembles.h"
 #include "change/findings.h"
+#include "change/servers.h"
 #include "effective/server_config.h"
 
 namespace pvg::change {
@@ -34,6 +34,8 @@ class Comparison {
   // The workload must run one of the servers.
   [[nodiscard]] Server old_server(const ComparedObject& workload) const;
   [[nodiscard]] Server new_server(const ComparedObject& workload) const;
+  // Returns the segment stores of the old side, including the live ones outside the input.
+  [[nodiscard]] const effective::ServerIndex& old_writers();
 
   // Whether the live cluster has this object and is not deleting it.
   [[nodiscard]] bool exists(const ComparedObject& object) const;
@@ -51,7 +53,6 @@ class Comparison {
   const ObjectIndex after;
   const ObjectIndex old_context;
   const ObjectIndex new_context;
-  const Ensembles ensembles;
   std::map<ClusterName, Cluster> clusters;
   std::vector<Finding> findings;
 
@@ -59,11 +60,9 @@ class Comparison {
   // Returns the generated ConfigMaps that a live workload references but that do not exist.
   [[nodiscard]] std::vector<ComparedObject> missing_config(const ComparedObject& workload) const;
 
+  std::optional<effective::ServerIndex> old_writers_;
   std::map<std::string, std::size_t> reported_;  // The index of each finding, by its identity.
 };
-
-// Returns the effective configuration of a workload's server. The objects that it references are looked up in the indexes, in order.
-[[nodiscard]] effective::ServerConfig server_config(const ComparedObject& workload, std::initializer_list<const ObjectIndex*> indexes);
 
 // Returns "Kind/name".
 [[nodiscard]] std::string title(const ComparedObject& object);

@@ -26,8 +26,8 @@ class RemovedClusters {
       }
       if (cluster.before.empty()) added.emplace(name.kind, name.name);
       namespaces.insert(name.namespace_);
-      for (const ComparedObject* workload : cluster.before) remember(comparison.old_server(*workload).config);
-      for (const ComparedObject* workload : cluster.after) remember(comparison.new_server(*workload).config);
+      for (const ComparedObject* workload : cluster.before) remember(comparison.old_server(*workload));
+      for (const ComparedObject* workload : cluster.after) remember(comparison.new_server(*workload));
     }
     for (const ComparedObject& object : comparison.input.before.context) {
       if (!is_workload(object) || effective::server_container(object.tree) == nullptr) continue;
@@ -41,27 +41,20 @@ class RemovedClusters {
   [[nodiscard]] const std::map<ClusterName, const ComparedObject*>& all() const { return all_; }
 
  private:
-  void remember(effective::ServerConfig config) {
-    for (const Address& address : config.ensemble.hosts) {
-      if (const ComparedObject* ensemble = comparison_.ensembles.behind(address.host)) ensembles_.insert(object_key(*ensemble));
-    }
-    if (config.ledger_path.value.empty()) return;
-    effective::ServerConfig& kept = ledgers_.emplace(config.ledger_path.value, effective::ServerConfig())->second;
-    kept.ensemble = std::move(config.ensemble);
-    kept.zookeeper_tls = config.zookeeper_tls;
+  void remember(const Server& server) {
+    if (const ComparedObject* ensemble = find_ensemble(server.config, {&comparison_.old_context})) ensembles_.insert(ensemble);
+    kept_.add(indexed_server(server.workload, server.config));
   }
 
   [[nodiscard]] bool serves_input(const ComparedObject& workload) const {
-    const effective::ServerConfig config = comparison_.old_server(workload).config;
-    const auto [first, last] = ledgers_.equal_range(config.ledger_path.value);
-    return ensembles_.contains(object_key(workload)) ||
-           std::any_of(first, last, [&](const auto& other) { return comparison_.ensembles.match(config, other.second) == Match::same; });
+    const effective::IndexedServer server = indexed_server(workload, comparison_.old_server(workload).config);
+    return ensembles_.contains(&workload) || kept_.bookies_of(server).is_certain || kept_.writers_of(server).is_certain;
   }
 
   const Comparison& comparison_;
   std::map<ClusterName, const ComparedObject*> all_;
-  std::set<std::string> ensembles_;
-  std::multimap<std::string, effective::ServerConfig> ledgers_;  // By the ZooKeeper path of the ledgers.
+  std::set<const ComparedObject*> ensembles_;
+  effective::ServerIndex kept_;  // The servers of the input, before and after the change.
 };
 
 Finding renamed_finding(const ClusterName& before, const ClusterName& after, bool moves_ledgers) {

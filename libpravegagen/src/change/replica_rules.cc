@@ -15,42 +15,13 @@ namespace pvg::change {
 
 namespace {
 
-// The ack quorum is the number of bookies that are guaranteed to have an entry.
-class AckQuorums {
- public:
-  explicit AckQuorums(const Comparison& comparison) : comparison_(comparison) {}
-
-  // Returns the ack quorum of the segment stores that wrote to these bookies, or Pravega's default if they are not in the input.
-  std::int64_t of(const effective::ServerConfig& bookie) {
-    if (!by_path_) index();
-    const auto found = by_path_->find(bookie.ledger_path.value + " " + first_host(bookie));
-    return found == by_path_->end() ? kDefault : found->second;
-  }
-
- private:
-  static constexpr std::int64_t kDefault = 2;
-
-  [[nodiscard]] std::string first_host(const effective::ServerConfig& config) const {
-    if (config.ensemble.hosts.empty()) return {};
-    const ComparedObject* ensemble = comparison_.ensembles.behind(config.ensemble.hosts.front().host);
-    return ensemble == nullptr ? config.ensemble.hosts.front().host : object_key(*ensemble);
-  }
-
-  void index() {
-    by_path_.emplace();
-    for (const auto& [name, cluster] : comparison_.clusters) {
-      if (name.kind != kPravegaCluster.kind) continue;
-      for (const ComparedObject* workload : cluster.before) {
-        if (workload->kind != "StatefulSet") continue;
-        const effective::ServerConfig config = comparison_.old_server(*workload).config;
-        by_path_->emplace(config.ledger_path.value + " " + first_host(config), config.integer("bookkeeper.ack.quorum.size"));
-      }
-    }
-  }
-
-  const Comparison& comparison_;
-  std::optional<std::map<std::string, std::int64_t>> by_path_;
-};
+// The ack quorum is the number of bookies that are guaranteed to have an entry. The segment stores that wrote it decide, even if they
+// are not in the input.
+std::optional<std::int64_t> ack_quorum(const ComparedObject& bookies, Comparison& comparison) {
+  const std::optional<LedgerModel> quorums =
+      comparison.old_writers().quorums_of(indexed_server(bookies, comparison.old_server(bookies).config));
+  return quorums ? std::optional<std::int64_t>(quorums->ack_quorum) : std::nullopt;
+}
 
 // The `remaining` bookies must take over the ledgers.
 void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& remaining, Comparison& comparison) {
@@ -67,7 +38,7 @@ void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& re
                              {accept_key(Code::fewer_bookies, title(leaving))}});
 }
 
-void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison& comparison) {
+void check_bookie_count(const Cluster& cluster, Comparison& comparison) {
   std::int64_t scaled_away = 0;
   std::vector<std::string> changes;
   for (const ComparedObject* set : cluster.before) {
@@ -82,7 +53,9 @@ void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison&
     changes.push_back(concat({title(*set), " from ", std::to_string(before), " to ", std::to_string(after)}));
   }
   if (scaled_away == 0) return;
-  const std::int64_t quorum = quorums.of(comparison.old_server(*cluster.before.front()).config);
+  constexpr std::int64_t kDefaultOfPravega = 2;
+  const std::optional<std::int64_t> known_quorum = ack_quorum(*cluster.before.front(), comparison);
+  const std::int64_t quorum = known_quorum.value_or(kDefaultOfPravega);
   const bool loses_entries = scaled_away >= quorum;
   const std::string effect = loses_entries ? concat({"; only ", std::to_string(quorum), quorum == 1 ? " bookie is" : " bookies are",
                                                      " guaranteed to store each entry (the ack quorum), so entries can be lost"})
@@ -93,7 +66,7 @@ void check_bookie_count(const Cluster& cluster, AckQuorums& quorums, Comparison&
        Code::fewer_bookies,
        "replicas",
        concat({"scaling ", join(changes, " and "), " removes ", scaled_away == 1 ? "a bookie" : std::to_string(scaled_away) + " bookies",
-               " without decommissioning", effect}),
+               " without decommissioning", effect, known_quorum ? "" : "; the ack quorum is not known, so this check assumes 2"}),
        "run `pravegagen plan` or `apply`, which decommissions one bookie at a time and copies its ledgers first",
        {"spec", "replicas"}});
 }
@@ -108,7 +81,7 @@ void check_replaced_bookies(Comparison& comparison) {
          other != comparison.clusters.end() && other->first.kind == name.kind && other->first.namespace_ == name.namespace_; ++other) {
       if (other->second.after.empty()) continue;
       const ComparedObject& remaining = *other->second.after.front();
-      if (comparison.new_server(remaining).config.ledger_path.value == ledgers.ledger_path.value) {
+      if (match_ledgers(comparison.new_server(remaining).config, ledgers) != Match::different) {
         check_auto_recovery(leaving, remaining, comparison);
       }
     }
@@ -188,12 +161,11 @@ void check_ensemble_size(std::int64_t before, const ComparedObject& set, Compari
 }
 
 void check_replicas(Comparison& comparison) {
-  AckQuorums quorums(comparison);
   for (const auto& [name, cluster] : comparison.clusters) {
     if (cluster.before.empty() || cluster.after.empty()) continue;
     if (name.kind == kZookeeperCluster.kind)
       check_ensemble_size(replicas_of(*cluster.before.front()).value_or(1), *cluster.after.front(), comparison);
-    if (name.kind == kBookkeeperCluster.kind) check_bookie_count(cluster, quorums, comparison);
+    if (name.kind == kBookkeeperCluster.kind) check_bookie_count(cluster, comparison);
   }
   check_replaced_bookies(comparison);
   check_zone_restarts(comparison);

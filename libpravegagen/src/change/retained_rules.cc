@@ -244,7 +244,7 @@ class RetainedRules {
     ObjectList unused;
     bool has_ledgers = claim_templates(data.workload).empty();
     for (const StoredData& other : volumes_.all()) {
-      if (!volumes_.stores_ledgers(other, data.config)) continue;
+      if (other.config.component != Component::bookie || match_ledgers(other.config, data.config) != Match::same) continue;
       const bool is_running = runs(other.workload);
       has_ledgers = has_ledgers || other.count > 0 || is_running;
       if (other.workload.node == nullptr && !is_running && data.count == 0 &&

@@ -144,7 +144,7 @@ class ServerRules {
   }
 
   void check_ensemble() {
-    const Match match = comparison_.ensembles.match(old_, new_);
+    const Match match = match_ensembles(old_, new_);
     if (match == Match::same) return;
     const auto address = [](const Setting& written) { return written.known && !written.secret ? written.value : written.reference; };
     const std::string before = address(old_.ensemble.written);
@@ -157,11 +157,9 @@ class ServerRules {
                     {"spec", "zookeeperUri"}};
     // In released versions, one --accept value covered all servers that leave an ensemble, or that follow a moved ZookeeperCluster.
     for (const Finding& other : comparison_.findings) {
-      const auto is_target = [&](const Address& host) {
-        const ComparedObject* ensemble = comparison_.ensembles.behind(host.host);
-        return ensemble != nullptr && cluster_of(*ensemble) == other.cluster;
-      };
-      if (other.code == Code::resource_gone && std::ranges::any_of(new_.ensemble.hosts, is_target)) finding.aliases.push_back(other.key());
+      const bool is_target =
+          other.cluster.kind == kZookeeperCluster.kind && names_zookeeper(new_.ensemble, {other.cluster.name, other.cluster.namespace_});
+      if (other.code == Code::resource_gone && is_target) finding.aliases.push_back(other.key());
       if (other.subject == finding.subject && other.cluster.namespace_ == workload_.namespace_) {
         finding.aliases.push_back(other.aliases.front());
       }

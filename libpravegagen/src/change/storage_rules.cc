@@ -60,6 +60,14 @@ class LongTermStorageRules {
     }
   }
 
+  // The S3 binding ignores its endpoint unless this option is true.
+  void check_endpoint_switch() {
+    constexpr std::string_view kSwitch = "s3.connect.config.uri.override";
+    if (old_.storage.type != "S3" || new_.storage.type != "S3" || old_.is_enabled(kSwitch) == new_.is_enabled(kSwitch)) return;
+    if (!normal_location(new_.storage.location.front(), workload_.namespace_).empty())
+      report_move(concat({"the long-term storage option ", kSwitch, " changes"}), Verdict::uncertain);
+  }
+
   // ChunkedSegmentStorage finds segments by metadata that RollingStorage never wrote, and the other way round.
   void check_layout() {
     if (is_version_below(new_.version, old_.version)) return;  // The downgrade has its own finding.
@@ -107,7 +115,8 @@ class LongTermStorageRules {
     const Volume& after = new_.directories.front().volume;
     if (!is_same_volume(before, after)) {
       report_move("long-term storage changes from " + volume_place(before) + " to " + volume_place(after));
-    } else if (!old_.storage.nfs.empty() && !new_.storage.nfs.empty() && old_.storage.nfs != new_.storage.nfs) {
+    } else if (!old_.storage.nfs.empty() && !new_.storage.nfs.empty() &&
+               effective::normal_export(old_.storage.nfs) != effective::normal_export(new_.storage.nfs)) {
       report_move("long-term storage changes from " + old_.storage.nfs + " to " + new_.storage.nfs);
     }
   }
@@ -121,10 +130,8 @@ class LongTermStorageRules {
           what + " could not be compared, because " + (before.known ? after.reference : before.reference) + " is not available",
           Verdict::not_compared);
     }
-    // The query of an ECS address contains credentials and client settings, not the location.
+    if (normal_location(before, workload_.namespace_) == normal_location(after, workload_.namespace_)) return;
     const bool is_ecs = after.name == "extendeds3.connect.config.uri";
-    const auto location = [&](const std::string& value) { return is_ecs ? value.substr(0, value.find('?')) : value; };
-    if (location(before.value) == location(after.value)) return;
     const FoundProperty found = find_property(Product::pravega, after.name);
     const bool is_certain = is_ecs || after.name == "hdfs.connect.uri" || (found && found.property->immutable == Immutable::data);
     report_move(what + " changes", is_certain ? Verdict::data_loss : Verdict::uncertain);
@@ -142,6 +149,7 @@ void check_storage(const Server& before, const Server& after, Comparison& compar
   if (after.config.component != Component::segment_store) return check_directories(before, after, comparison);
   LongTermStorageRules rules(before, after, comparison);
   rules.check_location();
+  if (!before.is_recorded) rules.check_endpoint_switch();
   rules.check_layout();
 }
 

@@ -6,6 +6,7 @@
 #include "catalog/bookie_directories.h"
 #include "change/comparison.h"
 #include "compare/workload_change.h"
+#include "effective/ensemble.h"
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/reader.h"

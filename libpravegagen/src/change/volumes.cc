@@ -39,8 +39,7 @@ std::string_view StoredData::annotation() const {
 }
 
 Volumes::Volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live,
-                 std::initializer_list<const ObjectIndex*> indexes)
-    : ensembles_({&rendered, &live}) {
+                 std::initializer_list<const ObjectIndex*> indexes) {
   for (const ComparedObject& object : live) {
     if (object.kind == "PersistentVolumeClaim" && metadata_text(object.tree, "deletionTimestamp").empty())
       claims_.emplace(concat({object.namespace_, "/", object.name}), &object);
@@ -52,6 +51,12 @@ Volumes::Volumes(const std::vector<ComparedObject>& rendered, const std::vector<
     add({object, std::move(config)}, templates);
   }
   for (const auto& [name, claim] : claims_) add_recorded(*claim);
+  for (const StoredData& data : all_) {
+    if (data.config.component == Component::controller) continue;
+    const effective::IndexedServer& server = index_.add(indexed_server(data.workload, data.config));
+    sets_.emplace(server.workload, &data);
+    if (server.component == Component::segment_store) stores_.emplace(server.node->origin, &server);
+  }
   for (StoredData& data : all_) {
     if (data.config.product == Product::pravega && !claims_.empty()) find_pravega_claims(data, rendered);
   }
@@ -141,30 +146,21 @@ void Volumes::find_pravega_claims(StoredData& data, const std::vector<ComparedOb
 }
 
 ObjectList Volumes::bookies_of(const StoredData& pravega) const {
-  const StoredData* stores = &pravega;
-  bool is_only_client = true;
-  for (const StoredData& other : all_) {
-    if (other.config.component != Component::segment_store) continue;
-    if (other.workload.node->origin == pravega.workload.node->origin) {
-      stores = &other;
-    } else if (is_only_client && other.workload.namespace_ == pravega.workload.namespace_) {
-      is_only_client = ensembles_.match(other.config, pravega.config) != Match::same;
-    }
-  }
+  const auto found = stores_.find(pravega.workload.node->origin);
+  if (found == stores_.end()) return {};
+  const effective::IndexedServer& stores = *found->second;
+  const effective::RelatedServers related = index_.bookies_of(stores);
+  // The path of the ledgers can be set where pravegagen does not read it. Such bookies count unless another cluster can be their writer.
+  const auto is_only_writer = [&](const effective::IndexedServer& bookies) {
+    return match_ensembles(bookies.ledgers, stores.ledgers) == Match::same && index_.writers_of(bookies).servers == std::vector{&stores};
+  };
   ObjectList rendered;
   ObjectList outside;
-  ObjectList neighbors;  // The path of the ledgers can be set where pravegagen does not read it.
-  for (const StoredData& other : all_) {
-    if (other.config.component != Component::bookie) continue;
-    if (stores_ledgers(other, stores->config)) {
-      (other.workload.node == nullptr ? outside : rendered).push_back(&other.workload);
-    } else if (is_only_client && other.workload.node != nullptr && other.workload.namespace_ == pravega.workload.namespace_ &&
-               ensembles_.match(other.config, stores->config) == Match::same) {
-      neighbors.push_back(&other.workload);
-    }
+  for (const effective::IndexedServer* bookies : related.servers) {
+    if (!related.is_certain && (bookies->node == nullptr || !is_only_writer(*bookies))) continue;
+    (bookies->node == nullptr ? outside : rendered).push_back(&sets_.at(bookies->workload)->workload);
   }
-  if (!rendered.empty()) return rendered;
-  return outside.empty() ? neighbors : outside;
+  return rendered.empty() ? outside : rendered;
 }
 
 ObjectList Volumes::claims_in(const std::string& namespace_) const {
@@ -175,16 +171,11 @@ ObjectList Volumes::claims_in(const std::string& namespace_) const {
 }
 
 const StoredData* Volumes::ensemble_of(const effective::ServerConfig& client) const {
-  const ComparedObject* set = client.ensemble.hosts.empty() ? nullptr : ensembles_.behind(client.ensemble.hosts.front().host);
-  for (const StoredData& data : all_) {
-    if (set != nullptr && set->node != nullptr && data.workload.node == set->node) return &data;
+  for (const Address& address : client.ensemble.hosts) {
+    const auto set = sets_.find(effective::zookeeper_of(address.host).value_or(ServiceName()));
+    if (set != sets_.end() && set->second->config.component == Component::zookeeper) return set->second;
   }
   return nullptr;
-}
-
-bool Volumes::stores_ledgers(const StoredData& bookies, const effective::ServerConfig& server) const {
-  return bookies.config.component == Component::bookie && !server.ledger_path.value.empty() &&
-         bookies.config.ledger_path.value == server.ledger_path.value && ensembles_.match(bookies.config, server) == Match::same;
 }
 
 std::string ledgers_annotation(const effective::ServerConfig& server) {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "change/ensembles.h"
+#include "change/servers.h"
 
 namespace pvg::change {
 
@@ -38,15 +38,15 @@ class Volumes {
   [[nodiscard]] ObjectList bookies_of(const StoredData& pravega) const;
   // Returns the ensemble of a server if it is rendered, or else nullptr.
   [[nodiscard]] const StoredData* ensemble_of(const effective::ServerConfig& client) const;
-  // Whether `bookies` are bookies that store the ledgers of this segment store or bookie.
-  [[nodiscard]] bool stores_ledgers(const StoredData& bookies, const effective::ServerConfig& server) const;
 
  private:
   void add(StoredData data, const std::vector<std::string>& templates);
   void add_recorded(const ComparedObject& claim);
   void find_pravega_claims(StoredData& data, const std::vector<ComparedObject>& rendered) const;
 
-  Ensembles ensembles_;
+  effective::ServerIndex index_;
+  std::map<ServiceName, const StoredData*> sets_;
+  std::map<const Document*, const effective::IndexedServer*> stores_;
   std::multimap<std::string, const ComparedObject*> claims_;  // By "NAMESPACE/NAME".
   std::vector<StoredData> all_;
 };

@@ -5,9 +5,11 @@
 #include <utility>
 
 #include "commands/overlay.h"
+#include "effective/graph_rules.h"
 #include "effective/server_rules.h"
 #include "graph/audit.h"
 #include "graph/images.h"
+#include "graph/lint_tool.h"
 #include "graph/pod_security.h"
 #include "resolve/lost_settings.h"
 #include "resources/spec_access.h"
@@ -42,6 +44,13 @@ void check_assertions(const Run& run, const Compilation& compilation) {
   const bool has_only_zookeeper = run.program.pravega.empty() && run.program.bookkeeper.empty();
   const auto subjects = has_only_zookeeper ? &survival::standalone_ensembles : &survival::stacks_of;
   survival::check_promises(run.config, subjects(run.program, run.links, run.platform, run.model, run.graph), compilation.diagnostics);
+}
+
+void check_conflicts(const Run& run, const Compilation& compilation) {
+  const auto& [sources, options, diagnostics] = compilation;
+  check_claims(run.claimed_objects(), run.mode == Mode::hardened ? Severity::error : Severity::warning, diagnostics);
+  if (options.other_environments && !run.program.pravega.empty() && !diagnostics.has_errors())
+    check_environments(run.claimed_objects(), value_or_empty(options.environment), options.other_environments(), diagnostics);
 }
 
 void check_metadata(const DecodedInput& input, const Compilation& compilation) {
@@ -101,10 +110,11 @@ constexpr Check<Run> kObjectChecks[] = {
     {{}, Inputs::new_only, check_servers},
     {{}, Inputs::new_only, check_overlay_edges},
     {{}, Inputs::all, [](auto& in, auto& c) { audit(in.graph, in.mode, c.diagnostics); }},
+    {{}, Inputs::new_only, [](auto& in, auto& c) { check_graph(in.graph, in.servers(), in.blocked_flows, in.mode, c.diagnostics); }},
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pod_security(in.graph, in.config, in.platform, c.diagnostics); }},
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pinned(in.config, in.graph, c.diagnostics); }},
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_guards(in.platform, in.graph, c.diagnostics); }},
-    {{}, Inputs::all, [](auto& in, auto& c) { check_claims(in.program, in.platform, in.graph, in.mode, c.diagnostics); }},
+    {{}, Inputs::new_only, check_conflicts},
     {{}, Inputs::new_only, [](auto& in, auto& c) { survival::check_placement(in.config, in.platform, in.graph, c.diagnostics); }},
     {{}, Inputs::new_only, check_assertions},
 };
@@ -133,7 +143,7 @@ void check_servers(const Run& run, const Compilation& compilation) {
   for (Overlay& overlay : overlays_of(run, compilation.options)) names.push_back(std::move(overlay.name));
   const Document* config = run.config.spec.overlays ? run.config.document : nullptr;
   effective::check_server_rules(
-      {run.program, run.links, run.config, run.platform, run.mode, std::move(names), config, compilation.diagnostics}, run.graph,
+      {run.program, run.links, run.config, run.platform, run.mode, std::move(names), config, compilation.diagnostics}, run.servers(),
       run.before_overlays ? &*run.before_overlays : nullptr);
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "definitions/structural_schema.h"
-#include "graph/claims.h"
+#include "effective/claims.h"
 #include "schema/context.h"
 #include "text/diagnostic.h"
 #include "text/source.h"
@@ -28,6 +28,8 @@ struct Overlay {
 // is wrong.
 using OverlayFunction = std::function<bool(const std::string& objects, const std::vector<Overlay>& overlays, std::string& answer)>;
 
+using OtherEnvironments = std::function<const std::vector<EnvironmentClaims>&()>;
+
 struct CompileOptions {
   std::optional<Mode> mode;  // none: what the RenderConfig says, else hardened
   UnknownFields unknown_fields = UnknownFields::standard;
@@ -36,7 +38,7 @@ struct CompileOptions {
   std::optional<std::string> environment;  // The selected environment of the RenderMatrix. Its settings are already in the sources.
   std::optional<Mode> old_mode;            // of the input that this one is compared with; none: the mode of the new one
   bool runs = false;                       // the input is what runs: whether the operators would take it is no question
-  bool claims = false;                     // render says what the clusters take for themselves (graph/claims.h)
+  bool claims = false;                     // render says what the clusters take for themselves (effective/claims.h)
   OverlayFunction overlay;                 // none: overlays are an error
   std::vector<std::string> overlays;       // They follow those of the RenderConfig. An empty name stands for the function itself.
   std::vector<std::string> accepted;       // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
@@ -44,6 +46,9 @@ struct CompileOptions {
   std::vector<std::string> replace;        // The names of the pods that a plan replaces.
   // If it is set, settings that only the pravegagen operator can carry out are reported with this severity.
   std::optional<Severity> without_operator;
+  // If it is set, it receives the leading parts of a very long output, and the result has only the rest. No error can follow a part.
+  std::function<void(std::string_view)> take_output;
+  OtherEnvironments other_environments;  // It is set together with `environment`.
 };
 
 struct RenderedObject {

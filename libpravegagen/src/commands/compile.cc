@@ -24,6 +24,7 @@ Run compile(DecodedInput input, const Compilation& compilation, Build when) {
     run = build(resolve(std::move(linked)), compilation);
     check_objects(run, compilation);
     run.before_overlays.reset();
+    run.read_servers.reset();
     order(run.graph);
   } else {
     if (!compilation.options.runs) check_valid_fields(linked, compilation);

@@ -15,7 +15,7 @@ namespace {
 topology::Topology topology_of(Run& run, const std::vector<Edge>& edges, const Stacks& stacks) {
   resolve_network(run.program, run.links, run.platform, run.model);
   const bool has_listed_clients = run.mode == Mode::hardened && run.platform.network_policies && run.platform.client_peers;
-  return topology::topology_of({run.program, run.links, run.model, run.graph, edges, stacks, has_listed_clients});
+  return topology::topology_of({run.program, run.links, run.model, run.graph, run.servers(), edges, stacks, has_listed_clients});
 }
 
 Value with_object_graph(Value topology, const Graph& graph, const std::vector<Edge>& edges) {
@@ -53,7 +53,7 @@ CompileResult draw_topology(const std::vector<Source>& sources, const CompileOpt
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const Stacks stacks = stacks_of(run);
-  const std::vector<Edge> edges = edges_of(run.graph);
+  const std::vector<Edge> edges = edges_of(run.graph, effective::used_services(run.graph, run.servers()));
   const topology::Topology topology = topology_of(run, edges, stacks);
   switch (format) {
     case OutputFormat::html: result.output = topology::html_of(topology, stacks, {}); break;

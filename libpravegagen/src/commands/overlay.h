@@ -15,4 +15,7 @@ namespace pvg {
 
 void check_overlay_edges(const Run& run, const Compilation& compilation);
 
+// Warns if both sides of a comparison read an overlay from the same file.
+void check_shared_overlays(const Run& before, const Run& now, Diagnostics& diagnostics);
+
 }  // namespace pvg

@@ -10,7 +10,7 @@
 #include "components/components.h"
 #include "components/finish.h"
 #include "components/overlaid_auto_recovery.h"
-#include "effective/rendered_servers.h"
+#include "effective/graph_rules.h"
 #include "graph/lint_text.h"
 #include "program/defaults.h"
 #include "program/documents.h"
@@ -71,13 +71,13 @@ Foundations foundations_of(const Run& run) {
 std::optional<DeploymentSettings> monitored_settings(const Run& run) {
   const auto& wanted = run.platform.monitoring;
   if (run.mode != Mode::hardened || (!wanted.pod_monitor && !wanted.rules && !wanted.dashboard)) return std::nullopt;
-  return effective::settings_of(run.program, run.graph);
+  return effective::settings_of(run.program, run.servers());
 }
 
 // An overlay can change the settings that the monitoring objects depend on. The objects that it has edited itself stay as they are, and so
 // do all objects if it has moved a configuration out of sight.
 void update_monitoring(const DeploymentSettings& generated, Run& run) {
-  const DeploymentSettings settings = effective::settings_of(run.program, run.graph);
+  const DeploymentSettings settings = effective::settings_of(run.program, run.servers());
   for (const auto list : {&DeploymentSettings::zookeeper, &DeploymentSettings::bookies, &DeploymentSettings::segment_stores,
                           &DeploymentSettings::controllers}) {
     if (!std::ranges::equal(generated.*list, settings.*list, {}, &EffectiveSettings::unread_sources, &EffectiveSettings::unread_sources))
@@ -98,7 +98,20 @@ void update_monitoring(const DeploymentSettings& generated, Run& run) {
   }
 }
 
+// The generated bindings and NetworkPolicies follow the final pods. Operator mode has neither.
+void follow_workloads(Run& run) {
+  effective::bind_used_accounts(run.graph, run.servers());
+  if (run.servers().has_policies() || run.before_overlays) run.blocked_flows = effective::admit_flows(run.graph, run.servers());
+}
+
 }  // namespace
+
+effective::RenderedServers& Run::servers() const {
+  if (!read_servers) read_servers = std::make_unique<effective::RenderedServers>(graph);
+  return *read_servers;
+}
+
+ClaimedObjects Run::claimed_objects() const { return {program, graph, servers(), value_or_empty(config.spec.kubernetes_cluster)}; }
 
 std::vector<Document> parse(const Compilation& compilation, std::size_t begin, std::size_t end) {
   std::vector<Document> documents;
@@ -153,9 +166,12 @@ Run build(ResolvedInput input, const Compilation& compilation) {
   } else {
     finish(run.platform, owners_of(run), foundations_of(run), run.graph);
   }
+  follow_workloads(run);
   if (!apply_overlays(run, compilation)) return run;
   for (BookieModel& bookies : run.model.bookkeeper) update_auto_recovery(bookies, run.graph);
   if (settings) update_monitoring(*settings, run);
+  run.read_servers.reset();
+  follow_workloads(run);
   return run;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "commands/commands.h"
+#include "effective/policies.h"
 #include "graph/graph.h"
 #include "model/model.h"
 #include "model/platform.h"
@@ -43,6 +44,12 @@ struct ResolvedInput : LinkedInput {
 struct Run : ResolvedInput {
   Graph graph;
   std::optional<Graph> before_overlays;  // It is set only for the checks of a new input that has overlays.
+  std::vector<effective::BlockedFlow> blocked_flows = {};
+  // The passes and checks share the configurations that they have read. Reset it when the workloads change.
+  mutable std::unique_ptr<effective::RenderedServers> read_servers = {};
+
+  [[nodiscard]] effective::RenderedServers& servers() const;
+  [[nodiscard]] ClaimedObjects claimed_objects() const;
 };
 
 // Parses the sources from `begin` to `end`. The other sources belong to the other side of a comparison.

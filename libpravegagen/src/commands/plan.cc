@@ -35,6 +35,8 @@
 #include "program/metadata.h"
 #include "resources/spec_access.h"
 #include "text/trim.h"
+#include "value/json_writer.h"
+#include "value/sink.h"
 
 namespace pvg {
 
@@ -194,6 +196,35 @@ std::string written(const Stages& stages, std::string_view purpose, OutputFormat
   return tree_text(stages_value(stages), format);
 }
 
+// Each command repeats its bash functions, so the text is larger than all other data of a plan. It is written one stage at a time.
+std::string plan_json(const Plan& plan, const CompileOptions& options) {
+  constexpr std::size_t kLongestPart = 8 << 20;
+  const Value outline = plan_value(plan, false);
+  std::string out;
+  JsonWriter json(out);
+  const auto write_stage = [&](const Value& stage) {
+    write_in_order(json, stage);
+    if (!options.take_output || out.size() < kLongestPart) return;
+    json.flush();
+    options.take_output(out);
+    out.clear();
+  };
+  json.begin_map();
+  for (const Member& member : outline.members()) {
+    json.key(member.key);
+    if (member.key != "stages") {
+      write_in_order(json, member.value);
+      continue;
+    }
+    json.begin_list();
+    for_each_stage_value(plan.stages, write_stage);
+    json.end_list();
+  }
+  json.end_map();
+  out += '\n';
+  return out;
+}
+
 // Text and HTML mask their secrets, and a Workflow has no rollback.
 Value::List unmasked_manifests(const Stages& stages, OutputFormat format) {
   Value::List out;
@@ -337,8 +368,8 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   plan.differences = std::move(input.differences);
 }
 
-Value plan_value(const Plan& plan) {
-  Value tree = stages_value(plan.stages);
+Value plan_value(const Plan& plan, bool with_stages) {
+  Value tree = stages_value(plan.stages, with_stages);
   tree.set("findings", findings_value(plan.findings));
   Value::List records;
   for (const Action& action : plan.records) records.push_back(action_value(action));
@@ -374,7 +405,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   } else if (format == OutputFormat::text || is_executed(format)) {
     result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {
-    result.output = tree_text(plan_value(plan), format);
+    result.output = format == OutputFormat::json ? plan_json(plan, options) : tree_text(plan_value(plan), format);
   }
   return result;
 }

@@ -22,7 +22,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
                    Plan& plan, Diagnostics& diagnostics);
 
 // Returns the plan as `plan -o json` prints it.
-[[nodiscard]] Value plan_value(const Plan& plan);
+[[nodiscard]] Value plan_value(const Plan& plan, bool with_stages = true);
 
 // Returns one entry for each PravegaCluster of the run. The entries point into `objects`, which are the objects of the run.
 [[nodiscard]] std::vector<ClusterMetadata> cluster_metadata(const Run& run, const std::vector<ComparedObject>& objects);

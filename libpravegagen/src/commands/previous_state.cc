@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "commands/overlay.h"
 #include "compare/object_shapes.h"
 #include "health/live_query.h"
 #include "health/live_state.h"
@@ -65,6 +66,7 @@ void read_previous_input(const std::vector<Source>& sources, std::size_t new_cou
     if (!is_usable && (run.graph.nodes.empty() || spoils_objects(problem))) diagnostics.add(problem);
     if (is_usable && !state.ignored_error) state.ignored_error = problem;
   }
+  if (is_usable) check_shared_overlays(run, now, diagnostics);
   // A comparison needs only the trees and the roles of the old objects.
   run.model = {};
   state.before = compared_objects(run.graph, state.after);

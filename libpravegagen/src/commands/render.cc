@@ -10,6 +10,7 @@
 #include "definitions/explain.h"
 #include "definitions/schema.h"
 #include "effective/access_lint.h"
+#include "graph/budgets.h"
 #include "graph/image_upkeep.h"
 #include "graph/images.h"
 #include "graph/lint_text.h"
@@ -154,7 +155,7 @@ CompileResult render(const std::vector<Source>& sources, const CompileOptions& o
   CompileResult result;
   Run run = compile({sources, options, result.diagnostics});
   if (options.claims) {
-    result.claims = claims_of(run.program, run.platform, run.graph, run.config.spec.kubernetes_cluster.value_or(""));
+    result.claims = claims_of(run.claimed_objects());
     for (Claim& claim : result.claims) claim.location = written_at(sources, claim.location);
   }
   finalize_diagnostics(options, result.diagnostics);
@@ -266,7 +267,8 @@ CompileResult lint_objects(const std::vector<Source>& sources, const CompileOpti
   CompileResult result;
   const Run run = compile({sources, options, result.diagnostics});
   const std::vector<Value> objects = trees_of(run.graph);
-  std::vector<LintFinding> found = lint(objects, run.platform.pod_security, run.platform.kubernetes.minor);
+  std::vector<LintFinding> found = lint_budgets(run.graph);
+  for (LintFinding& one : lint(objects, run.platform.pod_security, run.platform.kubernetes.minor)) found.push_back(std::move(one));
   for (LintFinding& finding : lint_for_tool(objects, run.platform.tool)) found.push_back(std::move(finding));
   for (LintFinding& finding : effective::lint_access(objects)) found.push_back(std::move(finding));
   found = waived(std::move(found), run.config, result.diagnostics);

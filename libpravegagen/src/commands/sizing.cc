@@ -79,7 +79,7 @@ CompileResult advise_scale(const std::vector<Source>& sources, const CompileOpti
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   const std::vector<effective::Capacity> capacities = effective::capacities(run.program, run.links, run.graph);
-  const DeploymentSettings settings = effective::settings_of(run.program, run.graph);
+  const DeploymentSettings settings = effective::settings_of(run.program, run.servers());
   const SurvivesConfig& survives = value_or_empty(value_or_empty(run.config.spec.assert_).survives);
   ScaleReport report;
   for (std::size_t i = 0; i < stacks.size(); ++i) {

@@ -132,8 +132,6 @@ std::string spoken_names(const std::vector<ClusterStatus>& clusters) {
 }  // namespace
 
 std::vector<ExpectedWorkload> workloads_of(const Run& run) {
-  std::map<const Document*, std::size_t> pravega;
-  for (std::size_t i = 0; i < run.program.pravega.size(); ++i) pravega.emplace(run.program.pravega[i].document, i);
   effective::RenderedServers servers(run.graph);
   std::vector<ExpectedWorkload> out;
   for (const ComparedObject& object : compared_objects(run.graph)) {
@@ -141,10 +139,12 @@ std::vector<ExpectedWorkload> workloads_of(const Run& run) {
     out.push_back(
         {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
     out.back().checksum = template_checksum(object);
-    const auto index = pravega.find(object.node->origin);
-    if (object.node->component != Component::segment_store || index == pravega.end()) continue;
-    if (const BookkeeperResource* bookies = run.links.pravega[index->second].bookkeeper) out.back().bookkeeper = bookies->name;
-    out.back().ensemble_size = servers.settings(object.node->origin, Component::segment_store).ledgers.ensemble;
+    if (object.node->component != Component::segment_store) continue;
+    const effective::IndexedServer* stores = servers.indexed(object.node->origin, Component::segment_store);
+    if (stores == nullptr) continue;
+    for (const effective::IndexedServer* bookies : servers.index().bookies_of(*stores).servers)
+      out.back().bookie_services.push_back(bookies->bookie_services.front());
+    out.back().ensemble_size = stores->quorums.value_or(LedgerModel()).ensemble;
   }
   return out;
 }
@@ -219,8 +219,7 @@ std::vector<Value> stream_check_jobs(const Run& run) {
   for (const PravegaResource& resource : run.program.pravega) {
     const auto with_role = [&](Role role) { return of_controllers.at({resource.document, role}); };
     const PravegaAuthentication authentication = resource.spec.authentication.value_or(PravegaAuthentication());
-    StreamCheck check{resource.name, with_role(Role::workload), with_role(Role::service), hardened::controller_has_tls(resource.spec),
-                      run.platform.job_metadata};
+    StreamCheck check{resource.name, with_role(Role::workload), with_role(Role::service), hardened::controller_has_tls(resource.spec)};
     if (authentication.enabled.value_or(false)) {
       const PravegaSpec& pravega = value_or_empty(resource.spec.pravega);
       const bool has_inline_token = !option(value_or_empty(pravega.options), "pravega.client.auth.token").value_or("").empty();
@@ -229,7 +228,7 @@ std::vector<Value> stream_check_jobs(const Run& run) {
       check.config_map = names::segment_store_config(resource.name);
       check.has_plugin = hardened::has_segment_store_plugins(pravega);
     }
-    jobs.push_back(stream_check_job(check));
+    jobs.push_back(stream_check_job(check, run.platform));
   }
   return jobs;
 }

@@ -7,6 +7,7 @@
 #include "commands/checks.h"
 #include "commands/compile.h"
 #include "components/components.h"
+#include "graph/budgets.h"
 
 namespace pvg {
 
@@ -87,6 +88,7 @@ void check_valid_fields(const DecodedInput& input, const Compilation& compilatio
       rest.platform.network_policies = false;  // They need valid addresses, and do not affect the servers.
       ResolvedInput resolved = resolve(std::move(rest));
       Graph graph = build_graph(resolved.model);
+      check_budgets(graph, resolved.mode, compilation.diagnostics);
       return check_servers({std::move(resolved), std::move(graph), {}}, compilation);
     }
     documents = without_errors(rest.documents, problems, attempt + 1 < kAttempts);

@@ -27,12 +27,17 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
   RolloutInput input;
   input.differences = filled_differences(state.before, state.after);
   std::vector<change::Finding> findings = change_findings(state, now, state.after, input.differences);
-  const auto mentions_plan = [](const change::Finding& finding) { return finding.verdict >= change::Verdict::prefers_plan; };
-  if (!input.differences.empty() && !diagnostics.has_errors() && std::ranges::none_of(findings, mentions_plan)) {
+  change::Verdict worst = change::Verdict::not_compared;
+  for (const change::Finding& finding : findings) worst = std::max(worst, finding.verdict);
+  if (!input.differences.empty() && !diagnostics.has_errors()) {
     input.before = state.before;
     input.after = state.after;
     input.clusters = cluster_names(now.program);
-    if (std::optional<Diagnostic> omitted = omitted_by_plain_apply(input, now.platform.tool)) diagnostics.add(std::move(*omitted));
+    // A change that needs a plan is never applied in another way.
+    if (worst < change::Verdict::needs_plan) report_remaining_objects(input, now.platform.tool, diagnostics);
+    std::optional<Diagnostic> omitted =
+        worst < change::Verdict::prefers_plan ? omitted_by_plain_apply(input, now.platform.tool) : std::nullopt;
+    if (omitted) diagnostics.add(std::move(*omitted));
   }
   std::erase_if(findings, [&](const change::Finding& finding) { return reports.accepts(finding); });
   std::vector<Diagnostic> located = reports.locate(findings);
@@ -68,6 +73,7 @@ CompileResult validate_change(const std::vector<Source>& sources, std::size_t ne
     if (problems.has_errors()) {
       report_unusable(problems, result.diagnostics);
     } else if (is_comparable) {
+      for (const Diagnostic& warning : problems.all()) result.diagnostics.add(warning);
       report_findings(sources, options, state, now, result.diagnostics);
     }
   }

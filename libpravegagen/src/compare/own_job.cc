@@ -2,13 +2,13 @@
 
 #include <utility>
 
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
 
 std::string own_job_name(std::string_view instance, std::string_view suffix) {
-  constexpr std::size_t kLongestName = 63;  // The name becomes a label value of the pods.
-  return concat({instance.substr(0, kLongestName - suffix.size()), suffix});
+  return concat({instance.substr(0, names::kLongestJobName - suffix.size()), suffix});
 }
 
 ComparedObject own_job(const ComparedObject& workload, OwnJob job) {

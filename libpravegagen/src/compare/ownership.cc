@@ -9,6 +9,7 @@
 #include "compare/workload_change.h"
 #include "effective/server_config.h"
 #include "program/metadata.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -39,7 +40,7 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
     {"PravegaCluster", "Service",
      "-pravega-controller -pravega-controller-external -pravega-controller-headless -pravega-segmentstore-headless"},
     {"PravegaCluster", "ConfigMap",
-     "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-dashboard"},
+     "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-topology -pravega-dashboard"},
     {"PravegaCluster", "Secret", "-pravega-secrets"},
     {"PravegaCluster", "PrometheusRule", "-pravega"},
     {"PravegaCluster", "PersistentVolumeClaim PersistentVolume", "-tier2"},
@@ -99,7 +100,8 @@ bool has_variable_name(const ComparedObject& object, std::string_view suffix) {
                                                                    suffix == concat({"-bookie-", selector.text_at("pravegagen.io/zone")}));
   }
   const std::vector<std::string_view> parts = split(suffix, '-');
-  return object.kind == "Job" && parts.size() == 4 && parts[1] == "size" && parts[3].size() == 8;
+  return object.kind == "Job" && parts.size() == 4 && parts[1] == "size" &&
+         (parts[3].size() == 8 || object.name.size() == names::kLongestJobName);
 }
 
 bool has_generated_name(const ComparedObject& object, const ClusterName& cluster) {

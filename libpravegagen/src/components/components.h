@@ -22,6 +22,8 @@ void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workloa
 
 // What is made on request; nothing when the workload has none.
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph);
+// `peers_key` is "from" for an ingress rule, and "to" for an egress rule.
+[[nodiscard]] Value policy_rule(const NetworkRuleModel& model, std::string_view peers_key);
 void add_certificate(const WorkloadModel& workload, Component component, Graph& graph);
 void add_autoscaler(const AutoscalerModel& model, const std::string& name, const WorkloadModel& workload, Component component,
                     Graph& graph);

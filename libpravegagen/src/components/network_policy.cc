@@ -22,22 +22,22 @@ Value peer(const NetworkPeerModel& model) {
 
 Value policy_rules(const std::vector<NetworkRuleModel>& models, std::string_view peers_key) {
   Value::List out;
-  for (const NetworkRuleModel& model : models) {
-    Value rule{Value::Map()};
-    Value::List peers;
-    for (const NetworkPeerModel& one : model.peers) peers.push_back(peer(one));
-    if (!peers.empty()) rule.set(peers_key, Value(std::move(peers)));
-    Value::List ports;
-    for (const NetworkPortModel& port : model.ports) {
-      ports.push_back(Value::map({{"port", port.number}, {"protocol", port.protocol}}));
-    }
-    if (!ports.empty()) rule.set("ports", Value(std::move(ports)));
-    out.push_back(std::move(rule));
-  }
+  for (const NetworkRuleModel& model : models) out.push_back(policy_rule(model, peers_key));
   return Value(std::move(out));
 }
 
 }  // namespace
+
+Value policy_rule(const NetworkRuleModel& model, std::string_view peers_key) {
+  Value rule{Value::Map()};
+  Value::List peers;
+  for (const NetworkPeerModel& one : model.peers) peers.push_back(peer(one));
+  if (!peers.empty()) rule.set(peers_key, Value(std::move(peers)));
+  Value::List ports;
+  for (const NetworkPortModel& port : model.ports) ports.push_back(Value::map({{"port", port.number}, {"protocol", port.protocol}}));
+  if (!ports.empty()) rule.set("ports", Value(std::move(ports)));
+  return rule;
+}
 
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph) {
   if (!workload.network_policy) return;

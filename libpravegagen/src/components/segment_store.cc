@@ -117,6 +117,7 @@ void add_segment_store(const SegmentStoreModel& model, Graph& graph) {
   build::add_variables(model.workload, Component::segment_store, graph);
   for (const PermissionModel& permission : model.permissions) add_permission(permission, model.workload, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));
+  if (model.topology) add(Role::topology, build::config_map(*model.topology, model.workload));
   if (model.users) add(Role::users, build::config_map(*model.users, model.workload));
   if (model.makes_storage_claim) add_storage_claim(*model.makes_storage_claim, model.workload, graph);
   add(Role::headless_service, headless_service(model));

@@ -76,13 +76,52 @@ struct PravegaRules {
     }
   }
 
+  // The bookies register in their ensemble, and the segment stores look in theirs.
+  void same_ensemble(const BookkeeperResource& bookkeeper) const {
+    const auto address_of = [&](const auto& resource, Component component) -> const std::string& {
+      const bool has_own_settings = servers.has_read(resource.document, component);
+      return has_own_settings ? servers.settings(resource.document, component).ledger_ensemble
+                              : value_or_empty(resource.spec.zookeeper_uri);
+    };
+    const std::string& searched = address_of(pravega, Component::segment_store);
+    const std::string& registered = address_of(bookkeeper, Component::bookie);
+    if (searched.empty() || registered.empty() || (searched == registered && pravega.namespace_ == bookkeeper.namespace_)) return;
+    const MetadataPlace stores{ensemble_at({{}, searched}, pravega.namespace_), {}};
+    // With TLS on only one side, the ports of one ensemble differ.
+    const MetadataPlace bookies{ensemble_at({{}, registered}, bookkeeper.namespace_), {}, true};
+    if (match_ensembles(stores, bookies) != Match::different) return;
+    const auto is_rendered = [&](const MetadataPlace& place) {
+      return std::ranges::any_of(run.program.zookeeper,
+                                 [&](const auto& one) { return names_zookeeper(place.ensemble, {one.name, one.namespace_}); });
+    };
+    // An address outside the input can be the same ensemble under another name.
+    const bool is_certain = is_rendered(stores) && is_rendered(bookies);
+    report_field(*bookkeeper.document, field_path<&BookkeeperClusterSpec::zookeeper_uri>(), is_certain ? run.harm() : Severity::warning,
+                 Code::different_ensembles,
+                 concat({"the bookies register in ZooKeeper at ", registered, ", but PravegaCluster ", quoted(pravega.name),
+                         " looks for them at ", searched, searched == registered ? " in another namespace" : ""}),
+                 concat({"set spec.zookeeperUri of both resources to the same ", is_certain ? "ZooKeeper ensemble" : "address"}));
+  }
+
+  // Other BookkeeperClusters can store the same ledgers.
+  [[nodiscard]] std::int64_t other_bookies(const BookkeeperResource& linked) const {
+    const IndexedServer* stores = run.program.bookkeeper.size() > 1 ? servers.indexed(pravega.document, Component::segment_store) : nullptr;
+    if (stores == nullptr) return 0;
+    const RelatedServers pools = servers.index().bookies_of(*stores);
+    std::int64_t count = 0;
+    for (const IndexedServer* pool : pools.servers) {
+      if (pools.is_certain && pool->node->origin != linked.document) count += servers.bookie_count(pool->node->origin).value_or(0);
+    }
+    return count;
+  }
+
   // With as many bookies as the ensemble size, the first lost bookie cannot be replaced.
   void bookie_count(const BookkeeperResource& bookkeeper) const {
     const std::int64_t ensemble = number(kEnsembleSize);
     const std::int64_t bookies = servers.bookie_count(bookkeeper.document).value_or(ensemble + 1);
     const bool is_autoscaled = run.mode == Mode::hardened && scaling.bookie;
     if (is_autoscaled) autoscaled_bookies(ensemble);
-    if (bookies > ensemble) return;
+    if (bookies > ensemble || bookies + other_bookies(bookkeeper) > ensemble) return;
     const std::string count = std::to_string(bookies);
     const std::string has =
         concat({"BookkeeperCluster ", quoted(bookkeeper.name), " has only ", count, bookies == 1 ? " bookie" : " bookies"});
@@ -185,6 +224,7 @@ void check_pravega_cluster(const RunFacts& run, std::size_t index, std::span<con
   }
   const BookkeeperResource* bookkeeper = bookies_used_by(run.program, run.links, index, run.mode);
   if (bookkeeper == nullptr) return;
+  rules.same_ensemble(*bookkeeper);
   rules.bookie_count(*bookkeeper);
   rules.rack_script(*bookkeeper);
   const PravegaResource* first = run.links.bookkeeper[static_cast<std::size_t>(bookkeeper - run.program.bookkeeper.data())].pravega;

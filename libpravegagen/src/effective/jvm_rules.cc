@@ -5,6 +5,8 @@
 
 #include "catalog/jvm_flags.h"
 #include "effective/server_checks.h"
+#include "graph/audit_pod.h"
+#include "graph/pod_index.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
@@ -199,6 +201,22 @@ void check_heap_is_set(const CheckedServer& server, const JavaFlags& flags) {
 }
 
 }  // namespace
+
+// The process takes 128Mi while it re-replicates a bookie (docs/performance.md), and its heap is a third of the limit.
+void check_auto_recovery_memory(const RunFacts& run, const Node& workload) {
+  constexpr std::int64_t kLeast = 192 * kMebi;
+  const kube::PodTemplate* pod = pod_template_of(workload);
+  if (pod == nullptr) return;
+  for (const Value& container : items(at(pod->merged, {"spec", "containers"}))) {
+    const Value& resources = at(container, "resources");
+    if (container.text_at("name") != names::kAutoRecoveryContainer || memory::limit_in(resources).value_or(kLeast) >= kLeast) continue;
+    detail::Findings findings(workload, run.mode, run.diagnostics);
+    const bool is_field = memory::limit_in(at(workload.origin->root, {"spec", "autoRecoveryResources"})) == memory::limit_in(resources);
+    findings.warning(Code::memory_sizes, {"spec", is_field ? "autoRecoveryResources" : "autoRecoveryPodTemplate"},
+                     "AutoRecovery can run out of memory with less than 192Mi, and the ledgers of a lost bookie are then not re-replicated",
+                     "set limits.memory to 384Mi, which is the default");
+  }
+}
 
 void check_jvm(const CheckedServer& server) {
   const JavaFlags flags = java_flags(server);

@@ -38,6 +38,7 @@ Value server_tree(const Node& node) {
   if (const auto* set = std::get_if<kube::StatefulSet>(&object)) {
     auto& copy = part.emplace<kube::StatefulSet>();
     copy.pod = server_parts(set->pod);
+    copy.service_name = set->service_name;
     copy.claim_templates = set->claim_templates;
   } else if (const auto* deployment = std::get_if<kube::Deployment>(&object)) {
     part.emplace<kube::Deployment>().pod = server_parts(deployment->pod);
@@ -51,12 +52,14 @@ Value server_tree(const Node& node) {
   return tree.take();
 }
 
+// A PVC matters only as the way to its PersistentVolume.
+bool is_source(const Node& node, std::string_view kind) {
+  if (const auto* claim = std::get_if<kube::PersistentVolumeClaim>(&node.object)) return claim->spec.find("volumeName") != nullptr;
+  return kind == "ConfigMap" || kind == "Secret" || node.role == Role::claim || node.role == Role::volume;
+}
+
 void add_segment_store_values(const ServerConfig& server, EffectiveSettings& out) {
-  const auto size = [&](std::string_view key) { return static_cast<std::int32_t>(std::max<std::int64_t>(server.integer(key), 1)); };
-  out.ledgers = {size("bookkeeper.ensemble.size"), size("bookkeeper.write.quorum.size"), size("bookkeeper.ack.quorum.size"), 0};
-  if (server.is_enabled("bookkeeper.write.quorum.racks.minimumCount.enable")) {
-    out.ledgers.racks = size("bookkeeper.write.quorum.racks.count.min");
-  }
+  out.ledgers = ledger_quorums(server);
   out.sets_ledger_path = !server.text("bookkeeper.ledger.path").empty();
   out.segment_containers = server.integer("pravegaservice.container.count");
   out.cache_bytes = server.integer("pravegaservice.cache.size.max");
@@ -69,6 +72,8 @@ EffectiveSettings typed_values(const ServerConfig& server) {
   out.heap = server.memory.heap;
   out.memory_limit = server.memory_limit;
   out.has_tls = server.tls;
+  if (server.ensemble.written.origin.kind != Origin::Kind::image)
+    out.ledger_ensemble = server.component == Component::segment_store ? server.text(kLedgerEnsembleOption) : server.ensemble.written.value;
   if (server.unread.empty() || server.component != Component::bookie) out.ledger_path = server.ledger_path.value;
   if (server.component == Component::zookeeper) {
     out.outstanding_requests = server.integer("globalOutstandingLimit");
@@ -91,9 +96,10 @@ RenderedServers::RenderedServers(const Graph& graph) {
   for (const Node& node : graph.nodes) {
     const std::string_view kind = kube::kind(node.object);
     const kube::ObjectMeta& meta = kube::metadata(node.object);
-    if (kind == "ConfigMap" || kind == "Secret") sources_.try_emplace({meta.name, kind, meta.namespace_}, &node);
+    if (is_source(node, kind)) sources_.try_emplace({meta.name, kind, meta.namespace_}, &node);
     if (node.role == Role::workload && (kind == "StatefulSet" || kind == "Deployment")) {
       workloads_.emplace(Server(node.origin, node.component), &node);
+      if (row_of(node.component).is_server && node.component != Component::zookeeper) clients_.emplace_back(node.origin, node.component);
     }
     if (node.role == Role::certificate && node.component == Component::segment_store) certificates_.emplace(node.origin, &node);
     has_policies_ = has_policies_ || node.role == Role::network_policy;
@@ -110,19 +116,37 @@ std::vector<const Node*> RenderedServers::workloads_of(const Document* resource,
   return out;
 }
 
-std::optional<RenderedServer> RenderedServers::read(const Node& workload) {
+std::shared_ptr<const RenderedServer> RenderedServers::read(const Node& workload) {
+  constexpr std::size_t kMostRecent = 16;
+  if (const auto known = recent_.find(&workload); known != recent_.end()) return known->second;
+  if (recent_.size() >= kMostRecent) recent_.clear();
   std::list<Value> trees;
   const std::string& namespace_ = kube::metadata(workload.object).namespace_;
   const auto find = [&](std::string_view kind, std::string_view name) -> const Value* {
-    const auto found = sources_.find({name, kind, namespace_});
+    const auto found = sources_.find({name, kind, kind == "PersistentVolume" ? std::string_view() : namespace_});
     return found == sources_.end() ? nullptr : &trees.emplace_back(server_tree(*found->second));
   };
   std::optional<ServerConfig> config = server_config(trees.emplace_back(server_tree(workload)), namespace_, find);
-  if (!config || config->component != workload.component) return std::nullopt;
+  if (!config || config->component != workload.component) return nullptr;
   settings_.emplace(Server(workload.origin, workload.component), typed_values(*config));
   if (config->component == Component::bookie) disks_.emplace(workload.origin, bookie_disks(*config));
   if (config->component == Component::segment_store) writers_.emplace(workload.origin, ledger_writers(*config));
-  return RenderedServer{std::move(trees), std::move(*config)};
+  return recent_[&workload] = std::make_shared<const RenderedServer>(RenderedServer{std::move(trees), std::move(*config)});
+}
+
+const IndexedServer* RenderedServers::indexed(const Document* resource, Component component) {
+  const auto [entry, is_new] = indexed_.try_emplace({resource, component}, nullptr);
+  if (!is_new) return entry->second;
+  for (const Node* workload : workloads_of(resource, component)) {
+    const kube::ObjectMeta& meta = kube::metadata(workload->object);
+    if (const auto server = read(*workload)) return entry->second = &index_.add({server->config, {meta.name, meta.namespace_}, workload});
+  }
+  return nullptr;
+}
+
+const ServerIndex& RenderedServers::index() {
+  for (const auto& [resource, component] : std::exchange(clients_, {})) static_cast<void>(indexed(resource, component));
+  return index_;
 }
 
 const EffectiveSettings& RenderedServers::settings(const Document* resource, Component component) {
@@ -154,8 +178,7 @@ Value RenderedServers::segment_store_certificate(const Document* resource) const
   return found == certificates_.end() ? Value() : server_tree(*found->second);
 }
 
-DeploymentSettings settings_of(const Program& program, const Graph& graph) {
-  RenderedServers servers(graph);
+DeploymentSettings settings_of(const Program& program, RenderedServers& servers) {
   DeploymentSettings out;
   for (const ZookeeperResource& one : program.zookeeper) out.zookeeper.push_back(servers.settings(one.document, Component::zookeeper));
   for (const BookkeeperResource& one : program.bookkeeper) out.bookies.push_back(servers.settings(one.document, Component::bookie));

@@ -3,6 +3,7 @@
 
 #include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string_view>
 #include <tuple>
@@ -10,7 +11,7 @@
 #include <vector>
 
 #include "effective/capacity.h"
-#include "effective/server_config.h"
+#include "effective/server_index.h"
 #include "graph/graph.h"
 #include "model/effective_settings.h"
 #include "program/link.h"
@@ -28,8 +29,11 @@ class RenderedServers {
   explicit RenderedServers(const Graph& graph);
 
   [[nodiscard]] std::vector<const Node*> workloads_of(const Document* resource, Component component) const;
-  // Returns nullopt if an overlay has replaced the server's container.
-  [[nodiscard]] std::optional<RenderedServer> read(const Node& workload);
+  // These two return nullptr if an overlay has replaced the server's container.
+  [[nodiscard]] std::shared_ptr<const RenderedServer> read(const Node& workload);
+  [[nodiscard]] const IndexedServer* indexed(const Document* resource, Component component);
+  // Returns the clients of ZooKeeper. The first zone of a BookkeeperCluster stands for all of its zones.
+  [[nodiscard]] const ServerIndex& index();
   [[nodiscard]] bool has_read(const Document* resource, Component component) const { return settings_.contains({resource, component}); }
   [[nodiscard]] const EffectiveSettings& settings(const Document* resource, Component component);
 
@@ -47,12 +51,17 @@ class RenderedServers {
   std::multimap<Server, const Node*> workloads_;
   std::map<const Document*, const Node*> certificates_;
   bool has_policies_ = false;
+  std::vector<Server> clients_;  // The servers other than ZooKeeper, in the order of the graph.
+  // A configuration is large, so only those of a few deployments are kept.
+  std::map<const Node*, std::shared_ptr<const RenderedServer>> recent_;
+  ServerIndex index_;
+  std::map<Server, const IndexedServer*> indexed_;
   std::map<Server, EffectiveSettings> settings_;
   std::map<const Document*, BookieDisks> disks_;
   std::map<const Document*, LedgerWriters> writers_;
 };
 
-[[nodiscard]] DeploymentSettings settings_of(const Program& program, const Graph& graph);
+[[nodiscard]] DeploymentSettings settings_of(const Program& program, RenderedServers& servers);
 
 // Returns the capacity of the bookies of each PravegaCluster. It has no volumes if those bookies are not in the input.
 [[nodiscard]] std::vector<Capacity> capacities(const Program& program, const Links& links, const Graph& graph);

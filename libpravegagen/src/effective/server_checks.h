@@ -56,6 +56,7 @@ inline constexpr std::string_view kTyped = "typed";
 
 // Checks that Java starts, and that its memory fits into the container (jvm_rules.cc).
 void check_jvm(const CheckedServer& server);
+void check_auto_recovery_memory(const RunFacts& run, const Node& workload);
 
 // Checks the quorums, the session timeouts and the DNS cache (stall_rules.cc). `zookeeper` is the server's ensemble, or nullptr.
 void check_stalls(const CheckedServer& server, std::span<const ActiveProperty> properties, const ZookeeperResource* zookeeper);

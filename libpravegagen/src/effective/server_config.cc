@@ -2,20 +2,19 @@
 
 #include <algorithm>
 #include <charconv>
-#include <tuple>
 #include <utility>
 
 #include "catalog/bookie_directories.h"
 #include "catalog/immutable_options.h"
 #include "catalog/property_value.h"
 #include "effective/container.h"
+#include "effective/ensemble.h"
 #include "effective/start_scripts.h"
 #include "graph/images.h"
 #include "resources/bookkeeper_cluster.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/component.h"
 #include "resources/object_names.h"
-#include "resources/ports.h"
 #include "resources/pravega_image.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
@@ -56,22 +55,6 @@ void identify_image(const Value& workload, ServerConfig& server) {
     server.image_release = release_of(server.version, 0);
     if (server.image_release) server.release = bundled_bookkeeper(*server.image_release);
   }
-}
-
-std::string qualified_host(std::string_view written, std::string_view namespace_) {
-  std::string host = lower_case(written);
-  const std::vector<std::string_view> labels = split(host, '.');
-  if (host.starts_with('[') || host.find_first_not_of("0123456789.") == std::string::npos) return host;
-  for (std::size_t i = 2; i < std::min<std::size_t>(labels.size(), 4); ++i) {
-    if (labels[i] == "svc") return host.substr(0, static_cast<std::size_t>(labels[i].data() - host.data()) - 1);
-  }
-  // Two labels are SERVICE.NAMESPACE, unless the first one is the name of a StatefulSet's pod and the second one extends that name.
-  const std::size_t ordinal = labels[0].find_last_not_of("0123456789");
-  const bool is_pod = labels.size() == 2 && ordinal != std::string_view::npos && ordinal + 1 < labels[0].size() &&
-                      labels[0][ordinal] == '-' &&
-                      (labels[1].starts_with(labels[0].substr(0, ordinal)) || labels[1].ends_with("-headless"));
-  if ((labels.size() == 1 || is_pod) && !namespace_.empty()) host.append(".").append(namespace_);
-  return host;
 }
 
 Setting variable_or(const ServerConfig& server, std::string_view name, std::string_view otherwise) {
@@ -194,22 +177,6 @@ void describe_pravega(const Value& workload, std::string_view namespace_, const 
 }
 
 }  // namespace
-
-Ensemble ensemble_at(Setting written, std::string_view namespace_) {
-  Ensemble out;
-  std::string hosts = written.value.substr(0, written.value.find('/'));
-  out.chroot = written.value.substr(hosts.size());
-  if (out.chroot.ends_with('/')) out.chroot.pop_back();
-  std::ranges::replace(hosts, ';', ',');
-  for (const Address& address : parse_addresses(hosts)) {
-    Address qualified{qualified_host(address.host, namespace_), address.port.value_or(kZookeeperClientPort)};
-    const auto place = std::ranges::find_if(
-        out.hosts, [&](const Address& other) { return std::tie(qualified.host, qualified.port) < std::tie(other.host, other.port); });
-    out.hosts.insert(place, std::move(qualified));
-  }
-  out.written = std::move(written);
-  return out;
-}
 
 const Setting* ServerConfig::variable(std::string_view name) const { return find_setting(environment, name); }
 

@@ -91,7 +91,14 @@ struct LongTermStorage {
   std::string nfs;                // "server:path" of the PersistentVolume behind a shared PVC, if both objects are available.
 };
 
-struct ServerConfig {
+// Where a server keeps its metadata.
+struct MetadataPlace {
+  Ensemble ensemble;           // Empty for ZooKeeper itself.
+  Setting ledger_path;         // Bookies and segment stores: the absolute ZooKeeper path of the ledgers.
+  bool zookeeper_tls = false;  // The server connects to ZooKeeper with TLS.
+};
+
+struct ServerConfig : MetadataPlace {
   Component component = Component::zookeeper;
   Product product = Product::zookeeper;
   const Value* pod = nullptr;        // The pod spec inside the workload.
@@ -113,8 +120,6 @@ struct ServerConfig {
   std::optional<std::int64_t> memory_limit;  // The container's limit, or else its request.
 
   std::vector<DataDirectory> directories;  // For a segment store, this is the root of long-term storage on a file system.
-  Ensemble ensemble;                       // Empty for ZooKeeper itself.
-  Setting ledger_path;                     // Bookies and segment stores: the absolute ZooKeeper path of the ledgers.
   LongTermStorage storage;                 // Segment stores only.
 
   std::string headless_service;  // The serviceName of a StatefulSet, which is part of the name that a bookie or ZooKeeper advertises.
@@ -122,8 +127,7 @@ struct ServerConfig {
   bool external_access = false;  // A segment store asks Kubernetes for its published address.
   std::int32_t client_port = 0;  // ZooKeeper only.
 
-  bool tls = false;            // The server accepts TLS from its clients.
-  bool zookeeper_tls = false;  // The server connects to ZooKeeper with TLS.
+  bool tls = false;  // The server accepts TLS from its clients.
   bool authentication = false;
   bool auto_recovery = false;        // Bookies only: AutoRecovery is enabled, inside them or in its own workload.
   std::optional<std::int64_t> user;  // runAsUser of the container or the pod.
@@ -144,10 +148,8 @@ struct ServerConfig {
 };
 
 inline constexpr std::string_view kStorageLayoutOption = "pravegaservice.storage.layout";
+inline constexpr std::string_view kLedgerEnsembleOption = "bookkeeper.zk.connect.uri";
 inline constexpr std::string_view kRollingStorage = "ROLLING_STORAGE";
-
-// Parses the ZooKeeper address of a pod in this namespace.
-[[nodiscard]] Ensemble ensemble_at(Setting written, std::string_view namespace_);
 
 // Returns the container of a StatefulSet or Deployment that runs one of the four servers, or nullptr.
 [[nodiscard]] const Value* server_container(const Value& workload);

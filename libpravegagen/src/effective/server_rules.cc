@@ -1,7 +1,6 @@
 #include "effective/server_rules.h"
 
 #include <algorithm>
-#include <list>
 #include <utility>
 
 #include "effective/rendered_servers.h"
@@ -32,12 +31,12 @@ bool has_input_to_check(const ServerInput& input, Component component, const Run
 }
 
 // An overlay can rename a workload.
-std::optional<RenderedServer> read_original(const Node& workload, RenderedServers& generated) {
+std::shared_ptr<const RenderedServer> read_original(const Node& workload, RenderedServers& generated) {
   const Node* original = nullptr;
   for (const Node* candidate : generated.workloads_of(workload.origin, workload.component)) {
     if (original == nullptr || kube::metadata(candidate->object).name == kube::metadata(workload.object).name) original = candidate;
   }
-  return original != nullptr ? generated.read(*original) : std::nullopt;
+  return original != nullptr ? generated.read(*original) : nullptr;
 }
 
 // An overlay can replace the generated ConfigMap by one outside the input. Findings about the settings that it contained would mislead.
@@ -49,7 +48,7 @@ bool lacks_configuration(const ServerConfig& server, const ServerConfig& generat
 
 class ServerRules {
  public:
-  ServerRules(const RunFacts& run, const Graph& graph, const Graph* before_overlays) : run_(run), servers_(graph) {
+  ServerRules(const RunFacts& run, RenderedServers& servers, const Graph* before_overlays) : run_(run), servers_(servers) {
     if (before_overlays != nullptr) before_overlays_.emplace(*before_overlays);
   }
 
@@ -58,10 +57,14 @@ class ServerRules {
     for (const ZookeeperResource& resource : program.zookeeper) check_resource(*resource.document, {Component::zookeeper}, nullptr);
     for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
       check_resource(*program.bookkeeper[i].document, {Component::bookie}, run_.links.bookkeeper[i].zookeeper);
+      for (const Node* workload : servers_.workloads_of(program.bookkeeper[i].document, Component::auto_recovery))
+        check_auto_recovery_memory(run_, *workload);
     }
     for (std::size_t i = 0; i < program.pravega.size(); ++i) {
       check_resource(*program.pravega[i].document, {Component::segment_store, Component::controller}, run_.links.pravega[i].zookeeper);
       check_pravega_cluster(run_, i, properties_, servers_);
+      // The conflict check would otherwise read the segment stores of a large input again.
+      if (program.pravega.size() > 1) static_cast<void>(servers_.indexed(program.pravega[i].document, Component::segment_store));
     }
     check_bookkeeper_clusters(run_, servers_);
   }
@@ -80,16 +83,16 @@ class ServerRules {
     }
     if (components.size() > 1 && !alive_.empty()) {
       // An overlay can hide the configuration of one of the two servers.
-      check_simple_rules(run_, properties_, alive_.back().config, !before_overlays_ || alive_.size() > 1);
+      check_simple_rules(run_, properties_, alive_.back()->config, !before_overlays_ || alive_.size() > 1);
     }
   }
 
   void check_workload(const Node& workload, const ServerInput& input, const ZookeeperResource* zookeeper) {
-    std::optional<RenderedServer> read = servers_.read(workload);
-    const std::optional<RenderedServer> before = before_overlays_ ? read_original(workload, *before_overlays_) : std::nullopt;
+    auto read = servers_.read(workload);
+    const auto before = before_overlays_ ? read_original(workload, *before_overlays_) : nullptr;
     if (!read || (before_overlays_ && !before)) return;  // An overlay has replaced the container, or added the workload.
     if (before && lacks_configuration(read->config, before->config)) return;
-    const ServerConfig& config = alive_.emplace_back(std::move(*read)).config;
+    const ServerConfig& config = alive_.emplace_back(std::move(read))->config;
     const CheckedServer server{config, before ? &before->config : nullptr, workload, input, run_};
     const std::vector<ActiveProperty> properties = check_properties(server);
     check_relations(server, properties);
@@ -109,16 +112,16 @@ class ServerRules {
   }
 
   const RunFacts& run_;
-  RenderedServers servers_;
+  RenderedServers& servers_;
   std::optional<RenderedServers> before_overlays_;
-  std::list<RenderedServer> alive_;         // The servers of the current resource.
-  std::vector<ActiveProperty> properties_;  // Their properties.
+  std::vector<std::shared_ptr<const RenderedServer>> alive_;  // The servers of the current resource.
+  std::vector<ActiveProperty> properties_;                    // Their properties.
 };
 
 }  // namespace
 
-void check_server_rules(const RunFacts& run, const Graph& graph, const Graph* before_overlays) {
-  ServerRules(run, graph, before_overlays).check_all();
+void check_server_rules(const RunFacts& run, RenderedServers& servers, const Graph* before_overlays) {
+  ServerRules(run, servers, before_overlays).check_all();
 }
 
 }  // namespace pvg::effective

@@ -3,11 +3,12 @@
 #pragma once
 
 #include "effective/checked_server.h"
+#include "effective/rendered_servers.h"
 #include "graph/graph.h"
 
 namespace pvg::effective {
 
 // `before_overlays` is nullptr if no overlay was applied.
-void check_server_rules(const RunFacts& run, const Graph& graph, const Graph* before_overlays);
+void check_server_rules(const RunFacts& run, RenderedServers& servers, const Graph* before_overlays);
 
 }  // namespace pvg::effective

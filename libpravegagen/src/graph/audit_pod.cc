@@ -132,9 +132,10 @@ void audit_resources(const Value& resources, Findings& findings) {
     const auto wanted = quantity_of(&request.value);
     const auto limit = quantity_of(written);
     if (!wanted || !limit || *wanted <= *limit) continue;
-    findings.error(Code::memory_sizes, findings.path_to(*requests, request.key),
-                   "the " + request.key + " request (" + wanted->text() + ") must not exceed the container's limit (" + limit->text() + ")",
-                   "lower the request to " + limit->text() + " or less, or raise the limit");
+    findings.error(
+        Code::memory_sizes, limit->is_zero() ? findings.path_to(*written) : findings.path_to(*requests, request.key),
+        "the " + request.key + " request (" + wanted->text() + ") must not exceed the container's limit (" + limit->text() + ")",
+        limit->is_zero() ? "raise the limit, or remove it" : "lower the request to " + limit->text() + " or less, or raise the limit");
   }
 }
 

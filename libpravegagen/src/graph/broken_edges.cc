@@ -23,8 +23,6 @@ std::map<std::string, const Node*> providers_in(const Graph& graph, const std::v
   return out;
 }
 
-std::string node_title(const Node& node) { return concat({kube::kind(node.object), "/", kube::metadata(node.object).name}); }
-
 }  // namespace
 
 std::vector<MapProblem> broken_edges(const Graph& generated, const Graph& overlaid) {

@@ -1,6 +1,7 @@
 // The edges of the object graph: which objects an object uses, and which workloads it selects. They are computed from the final objects.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,7 +24,10 @@ struct Edge {
 
 [[nodiscard]] std::string_view edge_type_text(EdgeType type);
 
+// The Services that each workload connects to. They follow from its effective configuration.
+using UsedServices = std::multimap<const Node*, const Node*>;
+
 // The edges are in the order of their sources, and then sorted by target and type.
-[[nodiscard]] std::vector<Edge> edges_of(const Graph& graph);
+[[nodiscard]] std::vector<Edge> edges_of(const Graph& graph, const UsedServices& used = {});
 
 }  // namespace pvg

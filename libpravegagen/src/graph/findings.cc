@@ -41,7 +41,7 @@ bool is_ours(const Value& value) {
   return std::all_of(inner.begin(), inner.end(), [](const Member& member) { return is_ours(member.value); });
 }
 
-std::string Findings::object_text() const { return std::string(kube::kind(node_.object)) + "/" + kube::metadata(node_.object).name; }
+std::string Findings::object_text() const { return node_title(node_); }
 
 void Findings::error(Code code, FieldPath path, std::string message, std::string hint) {
   add(Severity::error, code, std::move(path), std::move(message), std::move(hint));

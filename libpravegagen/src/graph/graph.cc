@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "text/ascii.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -95,6 +96,8 @@ bool natural_less(std::string_view a, std::string_view b) {
 }
 
 }  // namespace
+
+std::string node_title(const Node& node) { return concat({kube::kind(node.object), "/", kube::metadata(node.object).name}); }
 
 void order(Graph& graph) {
   graph.nodes.sort([](const Node& a, const Node& b) {

@@ -51,6 +51,9 @@ struct Node {
   const Document* overlaid_by = nullptr;  // the RenderConfig that names the overlays, when there is one
 };
 
+// Returns "Kind/name".
+[[nodiscard]] std::string node_title(const Node& node);
+
 struct Graph {
   std::list<Node> nodes;  // a node is large, and is put in order without being moved
   // The ConfigMaps and Secrets before overlays. If an overlay removes one, the user is assumed to create it with that content.

@@ -70,7 +70,6 @@ class Linter {
       const Value& pod = at(object, {"spec", "template", "spec"});
       if (pod.is_map()) check_pod(pod, is_kind(object, "Job"));
       if (is_kind(object, "StatefulSet")) check_set();
-      if (is_kind(object, "PodDisruptionBudget")) check_budget();
       if (is_kind(object, "ConfigMap")) check_config();
       if (is_kind(object, "Service")) check_service();
       check_selector();
@@ -217,13 +216,6 @@ class Linter {
       add("L15", std::string(kPod) + "affinity",
           "no required pod anti-affinity or topology spread constraint uses kubernetes.io/hostname, so several replicas might run on the "
           "same node");
-  }
-
-  void check_budget() {
-    const Value& most = at(*object_, {"spec", "maxUnavailable"});
-    if (most.kind() == Kind::integer && most.integer() == 0) {
-      add("L07", "spec.maxUnavailable", "maxUnavailable is 0, so the nodes that run these pods cannot be drained");
-    }
   }
 
   void check_selector() {

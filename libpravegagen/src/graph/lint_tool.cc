@@ -1,8 +1,11 @@
 #include "graph/lint_tool.h"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 
+#include "resources/spec_access.h"
+#include "value/diagnostic_at.h"
 #include "value/json_writer.h"
 
 namespace pvg {
@@ -47,6 +50,19 @@ std::vector<LintFinding> lint_for_tool(const std::vector<Value>& objects, Tool t
     out.push_back(std::move(finding));
   }
   return out;
+}
+
+void check_guards(const Platform& platform, const Graph& graph, Diagnostics& diagnostics) {
+  const auto has_none = [&](const PruneGuard& guard) { return guard.tool == platform.tool && guard.annotation.empty(); };
+  if (std::none_of(kPruneGuards.begin(), kPruneGuards.end(), has_none)) return;
+  for (const Node& node : graph.nodes) {
+    if (node.role != Role::claim) continue;
+    diagnostics.add(diagnostic_at(
+        *node.origin, Severity::warning, Code::lost_data, field_path<&PravegaClusterSpec::pravega, &PravegaSpec::longterm_storage>(),
+        "if a later render omits the long-term storage PersistentVolumeClaim \"" + kube::metadata(node.object).name +
+            "\", `kubectl apply --prune` deletes it and its data; an ApplySet cannot protect an object from pruning",
+        "create the PersistentVolumeClaim outside the ApplySet, and set filesystem.persistentVolumeClaim.claimName to its name"));
+  }
 }
 
 }  // namespace pvg

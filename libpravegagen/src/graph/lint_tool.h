@@ -4,11 +4,16 @@
 
 #include <vector>
 
+#include "graph/graph.h"
 #include "graph/lint.h"
 #include "model/platform.h"
+#include "text/diagnostic.h"
 
 namespace pvg {
 
 [[nodiscard]] std::vector<LintFinding> lint_for_tool(const std::vector<Value>& objects, Tool tool);
+
+// Warns of a PVC for long-term storage that the deployment tool would prune.
+void check_guards(const Platform& platform, const Graph& graph, Diagnostics& diagnostics);
 
 }  // namespace pvg

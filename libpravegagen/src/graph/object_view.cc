@@ -44,11 +44,16 @@ std::optional<std::int32_t> number_at(const Value& value, std::string_view key) 
 kube::Object service_view(const Value& object) {
   kube::Service service;
   service.metadata = read_metadata(object);
+  service.cluster_ip = text_at(at(object, "spec"), "clusterIP");
+  service.load_balancer_ip = text_at(at(object, "spec"), "loadBalancerIP");
   const Value& ports = at(at(object, "spec"), "ports");
   if (!ports.is_list()) return service;
   for (const Value& port : ports.items()) {
     const std::string protocol = text_at(port, "protocol");
-    service.ports.push_back({text_at(port, "name"), number_at(port, "port").value_or(0), protocol.empty() ? "TCP" : protocol, {}});
+    service.ports.push_back(
+        {text_at(port, "name"), number_at(port, "port").value_or(0), protocol.empty() ? "TCP" : protocol, {}, number_at(port, "nodePort")});
+    if (const std::optional<std::int32_t> number = number_at(port, "targetPort")) service.ports.back().target_port = *number;
+    if (at(port, "targetPort").is_string()) service.ports.back().target_port = text_at(port, "targetPort");
   }
   return service;
 }

@@ -25,6 +25,7 @@ struct EffectiveSettings {
   bool has_tls = false;
   bool exports_prometheus = false;  // Bookies and controllers.
   std::string ledger_path;          // Bookies and segment stores. It is empty if it depends on an object outside the input.
+  std::string ledger_ensemble;      // The ZooKeeper address for that path. It is empty if it is not known.
 
   std::int64_t outstanding_requests = 0;  // ZooKeeper's globalOutstandingLimit.
 

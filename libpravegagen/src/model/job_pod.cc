@@ -140,6 +140,21 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   return Value::map({{"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
 }
 
+void add_shared_settings(const Platform& platform, JobRole role, Value& job) {
+  // Selectors and the ownership rule would treat a Job with these labels as a server, or as a rendered object.
+  const auto is_reserved = [](std::string_view key) {
+    return key == "app.kubernetes.io/name" || std::ranges::count(kSelectorLabels, key) > 0;
+  };
+  const auto offer = [&](std::string_view kind, std::string_view key, const std::string& value) {
+    if (at(job, {"metadata", kind, key}).is_null()) object_at(object_at(job, "metadata"), kind).set(key, value);
+  };
+  for (const auto& [key, value] : platform.common_labels) {
+    if (!is_reserved(key)) offer("labels", key, value);
+  }
+  for (const auto& [key, value] : platform.common_annotations) offer("annotations", key, value);
+  if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, role, object_at(object_at(job, "spec"), "template"));
+}
+
 void add_job_metadata(const Value& metadata, JobRole role, Value& job_template) {
   // Istio ignores this annotation if the pod also has the label.
   if (at(metadata, {"annotations", kIstioInjectKey}) == Value("true")) {

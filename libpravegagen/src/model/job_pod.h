@@ -4,6 +4,7 @@
 
 #include <cstdint>
 
+#include "model/platform.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -19,5 +20,8 @@ enum class JobRole : std::uint8_t {
 
 // Adds Platform::job_metadata to the result of job_pod.
 void add_job_metadata(const Value& metadata, JobRole role, Value& job_template);
+
+// Gives a Job that is not rendered the common labels and annotations, and the settings for the pods of Jobs.
+void add_shared_settings(const Platform& platform, JobRole role, Value& job);
 
 }  // namespace pvg

@@ -357,6 +357,7 @@ struct SegmentStoreModel {
   ConfigModel config;
   std::optional<FilesModel> logging;
   bool names_target_ports = false;
+  std::optional<ConfigModel> topology;  // It is set only if the bookies are in another namespace.
   std::optional<FilesModel> topology_files;
   std::optional<ConfigModel> users;  // for /etc/passwd
   std::optional<FilesModel> users_file;
@@ -470,6 +471,14 @@ void for_each_workload(AnyModel& model, Visit visit) {
   for (auto& pravega : model.pravega) {
     visit(Component::segment_store, pravega.segment_store.workload);
     visit(Component::controller, pravega.controller.workload);
+  }
+}
+
+template <typename Visit>
+void for_each_plugins(Model& model, Visit visit) {
+  for (PravegaModel& one : model.pravega) {
+    if (one.controller.plugins) visit(*one.controller.plugins, one.controller.workload);
+    if (one.segment_store.plugins) visit(*one.segment_store.plugins, one.segment_store.workload);
   }
 }
 

@@ -58,7 +58,7 @@ void keep_embedded_recovery(Group& bookies, RolloutState& state) {
       data.erase(key);
     }
   }
-  const ObjectDifference no_fields{.kind = ChangeKind::changed, .object = interim};
+  const ObjectDifference no_fields{ChangeKind::changed, interim, {}, {}};
   Group early{bookies.component, bookies.origin, std::exchange(bookies.supports, {config}), false, {}};
   std::erase_if(early.supports, [&](const Change& change) { return change.after == config.after; });
   if (!(data == old_data)) early.supports.push_back({&no_fields, config.before, &interim});

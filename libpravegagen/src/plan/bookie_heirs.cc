@@ -26,12 +26,6 @@ namespace {
 constexpr std::string_view kClusterLabel = "bookkeeper_cluster";
 constexpr std::string_view kReplacedBy = "pravegagen.io/replaced-by";
 
-// Returns nullopt if a ConfigMap that can set the path of the ledgers is not available.
-std::optional<effective::ServerConfig> ledgers_of(const ComparedObject& set, const ObjectIndex& objects, const LiveState& live) {
-  effective::ServerConfig config = change::server_config(set, {&objects, &live.index()});
-  return config.unread.empty() ? std::optional(std::move(config)) : std::nullopt;
-}
-
 // All that is left when a plan that took its bookies out was interrupted at the very end.
 bool is_spent(const ComparedObject& set, const LiveState& live) {
   return replicas_of(set) == std::int64_t{0} && live.pods_with_claims(set, 0) == 0;
@@ -50,23 +44,21 @@ Heirs heirs_of(const std::vector<ComparedObject>& before, const std::vector<Comp
   if (wanted.empty() || std::none_of(before.begin(), before.end(), is_leaving)) return out;
   const ObjectIndex old_objects(before);
   const ObjectIndex new_objects(after);
-  const change::Ensembles ensembles({&before, &after, &live.objects()});
-  std::multimap<std::string, const ComparedObject*> kept;  // By the namespace and the ZooKeeper path of the ledgers.
-  for (const ComparedObject& set : after) {
-    const auto ledgers = is_bookies(set) ? ledgers_of(set, new_objects, live) : std::nullopt;
-    if (ledgers) kept.emplace(set.namespace_ + ledgers->ledger_path.value, &set);
-  }
+  const effective::ServerIndex kept = change::server_index(after, Component::bookie, {&new_objects, &live.index()});
   for (const ComparedObject& set : before) {
     const std::string name = is_leaving(set) ? cluster_of(set).name : std::string();
     if (name.empty()) continue;
-    const auto ledgers = ledgers_of(set, old_objects, live);
-    if (!ledgers) {
+    const effective::IndexedServer leaving = change::indexed_server(set, change::server_config(set, {&old_objects, &live.index()}));
+    if (leaving.has_unread_sources) {
       if (is_spent(set, live)) out.emplace(std::pair(set.namespace_, name), "");
       continue;
     }
-    for (auto [heir, end] = kept.equal_range(set.namespace_ + ledgers->ledger_path.value); heir != end; ++heir) {
-      if (ensembles.match(*ledgers, change::server_config(*heir->second, {&new_objects, &live.index()})) != change::Match::same) continue;
-      out.emplace(std::pair(set.namespace_, name), cluster_of(*heir->second).name);
+    const effective::RelatedServers peers = kept.bookies_of(leaving);
+    for (const effective::IndexedServer* heir : peers.servers) {
+      // A plan moves ledgers only within one namespace.
+      if (!peers.is_certain || heir->has_unread_sources || heir->workload.namespace_ != set.namespace_) continue;
+      if (const ComparedObject* other = change::find_set(heir->workload, {&new_objects}))
+        out.emplace(std::pair(set.namespace_, name), cluster_of(*other).name);
     }
   }
   return out;

@@ -1,5 +1,6 @@
 #include "plan/plain_apply.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/group_stages.h"
+#include "plan/references.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
 
@@ -27,7 +29,51 @@ bool is_extra_step(const Action& action, const ComparedObject* before, const Com
   return action.is<op::Restart>() || (action.is<op::Scale>() && action.preconditions.replicas.size() > 1);
 }
 
+// Returns an empty text for an object that does no harm.
+std::string_view lasting_effect(const ComparedObject& object) {
+  const std::string_view type = at(object.tree, "spec").text_at("type");
+  if (type == "LoadBalancer" || type == "NodePort") return "the Services keep their external addresses";
+  if (object.kind == "HorizontalPodAutoscaler") return "the autoscalers keep overriding the replica counts";
+  if (object.kind == "NetworkPolicy") return "the NetworkPolicies keep blocking connections";
+  if (object.kind.ends_with("RoleBinding")) return "the RBAC permissions stay granted";
+  return is_workload(object) ? "the pods keep running" : "";
+}
+
 }  // namespace
+
+// A finished Job expires, and the change rules report stored data and removed custom resources.
+void report_remaining_objects(const RolloutInput& input, Tool tool, Diagnostics& diagnostics) {
+  if (std::ranges::count(kPruneGuards, tool, &PruneGuard::tool) > 0) return;
+  std::vector<const ComparedObject*> gone;
+  for (const ObjectDifference& difference : input.differences) {
+    const ComparedObject& object = difference.object;
+    if (difference.kind == ChangeKind::removed && object.kind != "Job" && !is_data(object)) gone.push_back(&object);
+  }
+  if (gone.empty()) return;
+  std::vector<const ComparedObject*> users;
+  std::map<ClusterName, const ComparedObject*> clusters;
+  for (const ComparedObject& object : input.after) clusters.emplace(cluster_of(object), users.emplace_back(&object));
+  static_cast<void>(take_referenced(gone, std::move(users)));
+  std::map<const Document*, ClusterName> owners;  // A cluster-scoped object lacks the namespace of its resource.
+  for (const ComparedObject& object : input.before) {
+    if (is_workload(object)) owners.emplace(object.node->origin, cluster_of(object));
+  }
+  std::map<ClusterName, std::vector<const ComparedObject*>> remaining;
+  for (const ComparedObject* object : gone) remaining[owners[object->node->origin]].push_back(object);
+  for (const auto& [cluster, objects] : remaining) {
+    if (!clusters.contains(cluster)) continue;
+    std::vector<std::string> titles;
+    std::string effects;
+    for (const ComparedObject* object : objects) {
+      titles.push_back(title_of(*object));
+      if (const std::string_view effect = lasting_effect(*object); effects.find(effect) == std::string::npos)
+        effects.append("; ").append(effect);
+    }
+    Diagnostic warning = omission(*clusters.at(cluster), concat({"a plain apply does not delete ", join(titles, ", "), effects}));
+    warning.hint = "run `pravegagen apply`, or delete these objects afterward; if your tool prunes them, name it with --for";
+    diagnostics.add(std::move(warning));
+  }
+}
 
 std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool tool) {
   const ObjectIndex before(input.before);

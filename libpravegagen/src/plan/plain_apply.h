@@ -11,4 +11,7 @@ namespace pvg {
 // Returns a warning about the first step or ordering of the plan that the tool would omit.
 [[nodiscard]] std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool tool);
 
+// Warns of the objects that a plan would delete, unless the tool prunes them.
+void report_remaining_objects(const RolloutInput& input, Tool tool, Diagnostics& diagnostics);
+
 }  // namespace pvg

@@ -1,7 +1,6 @@
 #include "plan/pod_checks.h"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -22,6 +21,8 @@
 namespace pvg {
 
 namespace {
+
+constexpr std::int64_t kDefaultEnsembleSize = 3;
 
 enum class Stops : std::uint8_t {
   nothing,
@@ -184,11 +185,10 @@ class PodChecks {
   }
 
   void require_spare_server(const ComparedObject& set, Action& action) {
-    constexpr std::int64_t kDefaultOfPravega = 3;
     Preconditions& required = action.preconditions;
     // A restarted server rejects the old CA and the others reject the new one, so the servers work again only after the last restart.
     required.asks_servers = !has_new_ca_;
-    if (is_bookies(set)) required.ensemble_size = ensemble_size(set).value_or(kDefaultOfPravega);
+    if (is_bookies(set)) required.ensemble_size = ensemble_size(set).value_or(kDefaultEnsembleSize);
     if (!input_.state.empty()) required.needed_servers = needed_servers(set);
   }
 
@@ -230,6 +230,11 @@ class PodChecks {
     if (is_ensemble(workload) && count == 2)
       stage.disrupt("A ZooKeeper ensemble of two members has no quorum while one of them restarts, so writes pause.");
     const std::optional<std::int64_t> size = is_bookies(workload) ? ensemble_size(workload) : std::nullopt;
+    if (is_bookies(workload) && !size && count > 1) {
+      const std::string note = concat({"The ensemble size of these bookies' clients is not known, so this stage assumes ",
+                                       std::to_string(kDefaultEnsembleSize), ". Writes pause if a ledger needs every bookie."});
+      if (std::ranges::count(stage.notes, note) == 0) stage.notes.push_back(note);
+    }
     if (size && count > 1 && count <= *size) {
       stage.disrupt(concat({"A ledger needs ", std::to_string(*size),
                             " writable bookies, and there is no spare one, so writes pause while each bookie restarts."}));
@@ -255,17 +260,12 @@ class PodChecks {
 
   // The segment stores that run now decide, even if they are not in the input.
   std::optional<std::int64_t> ensemble_size(const ComparedObject& bookies) {
-    if (!sizes_) {
-      sizes_.emplace();
-      for (const ComparedObject& set : input_.state.empty() ? input_.before : input_.state) {
-        const Value* container = set.kind == "StatefulSet" ? server_container(set) : nullptr;
-        if (container == nullptr || container->text_at("name") != names::kSegmentStoreContainer) continue;
-        const effective::ServerConfig& config = running_config(set);
-        sizes_->emplace(set.namespace_ + config.ledger_path.value, static_cast<std::int64_t>(config.amount("bookkeeper.ensemble.size")));
-      }
+    if (!writers_) {
+      writers_ = change::server_index(input_.state.empty() ? input_.before : input_.state, Component::segment_store,
+                                      {&before_, &live_.index(), &after_});
     }
-    const auto found = sizes_->find(bookies.namespace_ + running_config(bookies).ledger_path.value);
-    return found == sizes_->end() ? std::nullopt : std::optional(found->second);
+    const std::optional<LedgerModel> quorums = writers_->quorums_of(change::indexed_server(bookies, running_config(bookies)));
+    return quorums ? std::optional<std::int64_t>(quorums->ensemble) : std::nullopt;
   }
 
   const RolloutInput& input_;
@@ -274,8 +274,8 @@ class PodChecks {
   ObjectIndex before_;
   ObjectIndex after_;
   bool has_new_ca_;
-  std::optional<std::map<std::string, std::int64_t>> sizes_;  // By namespace and ledger path.
-  std::set<std::string> unwritten_templates_;                 // The workloads whose new pod template no earlier action has written.
+  std::optional<effective::ServerIndex> writers_;
+  std::set<std::string> unwritten_templates_;  // The workloads whose new pod template no earlier action has written.
   std::optional<change::Volumes> volumes_;
   // Several actions in a row need the same configuration.
   const ComparedObject* configured_ = nullptr;

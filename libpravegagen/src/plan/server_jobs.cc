@@ -228,7 +228,7 @@ void adapt_jobs(const Platform& platform, Stages& stages) {
   const Value ignores_evictions = Value::map(
       {{"action", "Ignore"}, {"onPodConditions", Value::list({Value::map({{"status", "True"}, {"type", "DisruptionTarget"}})})}});
   for (Value* job : planned_jobs(stages)) {
-    if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, JobRole::server_copy, *member_at(*job, "spec.template"));
+    add_shared_settings(platform, JobRole::server_copy, *job);
     if (platform.kubernetes.minor >= kFirstWithFailurePolicy)
       job->find("spec")->set("podFailurePolicy", Value::map({{"rules", Value::list({ignores_evictions})}}));
   }

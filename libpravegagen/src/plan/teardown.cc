@@ -9,6 +9,7 @@
 #include "compare/object_shapes.h"
 #include "compare/ownership.h"
 #include "compare/workload_change.h"
+#include "effective/ensemble.h"
 #include "health/live_state.h"
 #include "operations/guard_permits.h"
 #include "operations/live_fields.h"
@@ -218,7 +219,8 @@ class TeardownPlanner {
              title_of(object), " is deleted. Delete that data manually; a new cluster cannot use that directory until it is empty."}));
       }
       const Value& settings = at(object.tree, "data");
-      if (object.node->component == Component::bookie && object.node->role == Role::config_map && keeps_bookie_metadata(settings)) {
+      if (object.node->component == Component::bookie && object.node->role == Role::config_map &&
+          keeps_bookie_metadata(settings, object.namespace_)) {
         const std::string_view cluster = settings.text_at("PRAVEGA_CLUSTER_NAME");
         out_.notes.push_back(
             concat({"The metadata of the bookies of \"", metadata_text(object.node->origin->root, "name"), "\" remains in ZooKeeper at ",
@@ -230,14 +232,13 @@ class TeardownPlanner {
   }
 
   // The metadata is deleted with the bookies' PravegaCluster, or with the volumes of their ZooKeeper.
-  [[nodiscard]] bool keeps_bookie_metadata(const Value& settings) const {
+  [[nodiscard]] bool keeps_bookie_metadata(const Value& settings, std::string_view namespace_) const {
     const std::string_view servers = settings.text_at("ZK_URL");
     const std::string_view cluster = settings.text_at("PRAVEGA_CLUSTER_NAME");
     const auto is_their_cluster = [&](const ClusterMetadata& one) { return cluster.empty() || one.cluster == cluster; };
+    const effective::Ensemble ensemble = effective::ensemble_at({{}, std::string(servers)}, namespace_);
     const auto is_their_zookeeper = [&](const ComparedObject& one) {
-      const std::vector<std::string_view> labels = split(servers.substr(0, servers.find(':')), '.');
-      return one.node->component == Component::zookeeper && one.kind == "Service" &&
-             (labels[0] == one.name || (labels.size() > 1 && labels[1] == one.name));
+      return one.node->component == Component::zookeeper && is_workload(one) && names_zookeeper(ensemble, {one.name, one.namespace_});
     };
     return !servers.empty() && std::ranges::none_of(input_.metadata, is_their_cluster) &&
            std::ranges::none_of(input_.objects, is_their_zookeeper);

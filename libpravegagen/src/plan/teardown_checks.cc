@@ -29,7 +29,7 @@ bool can_use_objects(const ComparedObject& object) {
 class UserSearch {
  public:
   UserSearch(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership)
-      : servers_(servers), live_(*input.live), ensembles_({&input.objects, input.live}) {
+      : servers_(servers), live_(*input.live) {
     const ObjectIndex rendered(input.objects);
     config_ = change::server_config(live_.find(servers) == nullptr ? servers : *live_.find(servers), {&live_, &rendered});
     rendered_config_ = change::server_config(servers, {&rendered, &live_});
@@ -47,13 +47,12 @@ class UserSearch {
 
   [[nodiscard]] bool is_user(const ComparedObject& workload) const {
     const effective::ServerConfig config = change::server_config(workload, {&live_});
-    const auto is_served = [&](const Address& host) { return ensembles_.behind(host.host) == &servers_; };
-    const auto shares_ledgers = [&](const effective::ServerConfig& bookies) {
-      return !config.ledger_path.value.empty() && config.ledger_path.value == bookies.ledger_path.value &&
-             ensembles_.match(config, bookies) != change::Match::different;
+    const auto may_share_ledgers = [&](const effective::ServerConfig& bookies) {
+      return match_ledgers(config, bookies) != change::Match::different;
     };
-    return shares_ledgers(config_) || shares_ledgers(rendered_config_) || std::ranges::any_of(config.ensemble.hosts, is_served) ||
-           references_servers(workload);
+    const bool is_client =
+        config_.component == Component::zookeeper && names_zookeeper(config.ensemble, {servers_.name, servers_.namespace_});
+    return is_client || may_share_ledgers(config_) || may_share_ledgers(rendered_config_) || references_servers(workload);
   }
 
   // The record on a PVC contains the address of ZooKeeper.
@@ -78,7 +77,6 @@ class UserSearch {
 
   const ComparedObject& servers_;
   ObjectIndex live_;
-  change::Ensembles ensembles_;
   effective::ServerConfig config_;
   effective::ServerConfig rendered_config_;
   std::set<std::string> targets_;  // The Services and the deleted PVCs of the servers.
@@ -189,7 +187,6 @@ std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& o
   const ObjectIndex rendered(input.objects);
   const ObjectIndex live(*input.live);
   const change::Volumes volumes(input.objects, *input.live, {&rendered, &live});
-  const change::Ensembles ensembles({&input.objects, input.live});
   std::erase_if(all, [&](const ClusterMetadata& metadata) {
     const auto stores = std::ranges::find_if(volumes.all(), [&](const change::StoredData& one) {
       return one.config.component == Component::segment_store && cluster_of(one.workload).name == metadata.cluster &&
@@ -203,7 +200,7 @@ std::vector<ClusterMetadata> used_metadata(const TeardownInput& input, Stages& o
         live.find({"v1", "ConfigMap", recorded.namespace_, names::segment_store_config(metadata.cluster), nullptr, {}});
     if (config != nullptr && has_our_marks(config->tree)) used.push_back(change::public_config(stores->workload, {&live, &rendered}));
     const auto matches = [&](const effective::ServerConfig& one) {
-      return one.ledger_path.value == stores->config.ledger_path.value && ensembles.match(one, stores->config) != change::Match::different;
+      return one.ledger_path.value == stores->config.ledger_path.value && match_ensembles(one, stores->config) != change::Match::different;
     };
     if (std::ranges::any_of(used, matches)) return false;
     if (!used.empty()) {

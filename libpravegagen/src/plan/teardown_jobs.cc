@@ -37,7 +37,7 @@ ComparedObject zookeeper_client_job(const ComparedObject& workload, const Zookee
                                 {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
   ComparedObject job = own_job(workload, {client.instance, client.suffix, client.component, JobRole::client, std::move(container),
                                           Value::map({{"backoffLimit", client.retries}})});
-  add_job_metadata(platform.job_metadata, JobRole::client, *member_at(job.tree, "spec.template"));
+  add_shared_settings(platform, JobRole::client, job.tree);
   // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
   Value& pod = *member_at(job.tree, "spec.template.spec");
   const Value restricted = security::pod_context_without_volumes(platform);
@@ -72,7 +72,6 @@ std::vector<ComparedObject> other_clusters_jobs(const std::vector<const Compared
       ;
   const ObjectIndex rendered(input.objects);
   const ObjectIndex live(input.live == nullptr ? input.objects : *input.live);
-  const change::Ensembles services({&input.objects});
   std::map<std::string, std::string> own_clusters;  // The arguments for grep, by the object_key of the ensemble.
   const auto add = [&](const ComparedObject* ensemble, std::string_view cluster) {
     const std::string word = " -e " + scripts::quoted(cluster);
@@ -86,8 +85,8 @@ std::vector<ComparedObject> other_clusters_jobs(const std::vector<const Compared
   for (const ComparedObject& object : input.objects) {
     if (object.kind != "StatefulSet") continue;
     const effective::ServerConfig client = change::server_config(object, {&rendered, &live});
-    if (client.ensemble.hosts.empty() || !client.ledger_path.value.starts_with("/pravega/")) continue;
-    add(services.behind(client.ensemble.hosts.front().host), split(client.ledger_path.value, '/')[2]);
+    if (!client.ledger_path.value.starts_with("/pravega/")) continue;
+    add(change::find_ensemble(client, {&rendered}), split(client.ledger_path.value, '/')[2]);
   }
   std::vector<ComparedObject> out;
   for (const ComparedObject* ensemble : ensembles) {

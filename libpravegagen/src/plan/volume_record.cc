@@ -208,10 +208,11 @@ std::vector<Action> record_volumes(const std::vector<ComparedObject>& rendered, 
 std::vector<Action> forget_volumes(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
   std::vector<Action> out;
   const Recorder recorder(rendered, live);
-  const change::Ensembles ensembles({&rendered, &live});
+  const ObjectIndex rendered_objects(rendered);
+  const ObjectIndex live_objects(live);
   for (const StoredData& data : recorder.volumes().all()) {
-    if (data.config.component != Component::segment_store || data.config.ensemble.hosts.empty()) continue;
-    const ComparedObject* set = ensembles.behind(data.config.ensemble.hosts.front().host);
+    if (data.config.component != Component::segment_store) continue;
+    const ComparedObject* set = change::find_ensemble(data.config, {&rendered_objects, &live_objects});
     if (set == nullptr) continue;
     for (const ComparedObject* claim : recorder.volumes().claims_in(set->namespace_)) {
       for (const std::string& one : claim_templates(*set)) {

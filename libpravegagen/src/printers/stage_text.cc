@@ -76,7 +76,26 @@ std::string stages_text(const Stages& stages) {
   return stages.stages.size() > 1 ? out + summary : out;
 }
 
-Value stages_value(const Stages& stages) {
+void for_each_stage_value(const Stages& stages, const std::function<void(Value)>& visit) {
+  FunctionCache cache;
+  for (std::size_t i = 0; i < stages.stages.size(); ++i) {
+    const Stage& stage = stages.stages[i];
+    Value one = Value::map({{"number", static_cast<std::int64_t>(i + 1)},
+                            {"title", stage.title},
+                            {"component", stage.component},
+                            {"risk", risk_text(stage.risk)},
+                            {"notes", value_of(stage.notes)},
+                            {"actions", value_of(stage.actions, stages, cache)},
+                            {"gates", value_of(stage.gates, stages, cache)},
+                            {"rollback", value_of(stage.rollback, stages, cache)}});
+    if (stage.is_replacement) one.set("replacement", true);
+    if (stage.has_irreversible_action()) one.set("irreversible", true);
+    if (stage.pauses_clients) one.set("pausesClients", true);
+    visit(std::move(one));
+  }
+}
+
+Value stages_value(const Stages& stages, bool with_stages) {
   Value::List blockers;
   for (const Blocker& blocker : stages.blockers) {
     blockers.push_back(Value::map({{"risk", risk_text(blocker.risk)},
@@ -87,21 +106,7 @@ Value stages_value(const Stages& stages) {
                                    {"hint", blocker.hint}}));
   }
   Value::List list;
-  FunctionCache cache;
-  for (std::size_t i = 0; i < stages.stages.size(); ++i) {
-    const Stage& stage = stages.stages[i];
-    list.push_back(Value::map({{"number", static_cast<std::int64_t>(i + 1)},
-                               {"title", stage.title},
-                               {"component", stage.component},
-                               {"risk", risk_text(stage.risk)},
-                               {"notes", value_of(stage.notes)},
-                               {"actions", value_of(stage.actions, stages, cache)},
-                               {"gates", value_of(stage.gates, stages, cache)},
-                               {"rollback", value_of(stage.rollback, stages, cache)}}));
-    if (stage.is_replacement) list.back().set("replacement", true);
-    if (stage.has_irreversible_action()) list.back().set("irreversible", true);
-    if (stage.pauses_clients) list.back().set("pausesClients", true);
-  }
+  if (with_stages) for_each_stage_value(stages, [&](Value stage) { list.push_back(std::move(stage)); });
   return Value::map({{"blockers", Value(std::move(blockers))}, {"stages", Value(std::move(list))}, {"notes", value_of(stages.notes)}});
 }
 

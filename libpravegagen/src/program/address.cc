@@ -85,13 +85,13 @@ std::string awaited_address(std::string_view addresses) {
 }
 
 bool names_service(std::string_view host, const ServiceName& service, std::string_view from_namespace, std::string_view cluster_domain) {
-  if (host == service.name) return from_namespace == service.namespace_;
+  if (host == service.name) return from_namespace == service.namespace_ || service.namespace_.empty();
   const std::string with_namespace = service.name + "." + service.namespace_;
   return host == with_namespace || host == with_namespace + ".svc" || host == with_namespace + ".svc." + std::string(cluster_domain);
 }
 
 std::string host_of(const ServiceName& service, std::string_view from_namespace, std::string_view cluster_domain) {
-  if (service.namespace_ == from_namespace) return service.name;
+  if (service.namespace_ == from_namespace || service.namespace_.empty()) return service.name;
   return service.name + "." + service.namespace_ + ".svc." + std::string(cluster_domain);
 }
 

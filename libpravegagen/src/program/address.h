@@ -38,6 +38,8 @@ struct AddressRange {
 struct ServiceName {
   std::string name;
   std::string namespace_;
+
+  friend auto operator<=>(const ServiceName&, const ServiceName&) = default;
 };
 
 // Whether a host is that Service's name: alone (from its own namespace), with the namespace, with ".svc" and the domain.

@@ -160,7 +160,7 @@ class Linker {
   template <typename To>
   [[nodiscard]] static bool may_name(const Address& address, const To& candidate, std::string_view from_namespace) {
     if (!address.host.starts_with(candidate.name)) return false;
-    return candidate.namespace_ == from_namespace ||
+    return candidate.namespace_ == from_namespace || candidate.namespace_.empty() ||
            (address.host.find('.') != std::string::npos && address.host.find(candidate.namespace_) != std::string::npos);
   }
 
@@ -174,13 +174,14 @@ class Linker {
   template <typename From, typename To>
   const To* by_address(const From& from, const std::vector<To>& candidates, const std::string& uri, const FieldPath& path) {
     const To* found = nullptr;
-    for (const Address& address : parse_addresses(uri)) {
+    for (const Address& address : parse_addresses(lower_case(uri))) {
       bool known = false;
       for (const To& candidate : candidates) {
         if (!may_name(address, candidate, from.namespace_)) continue;
         const Target target = target_of(candidate);
         if (!matches(address, target, from.namespace_)) continue;
         known = true;
+        if (found != nullptr && found != &candidate && candidate.namespace_.empty()) continue;
         found = &candidate;
         if (address.port != target.port) {
           harm(Code::wrong_reference, from, path,
@@ -195,6 +196,10 @@ class Linker {
 
   template <typename From, typename To>
   void warn_of_near_miss(const From& from, const std::vector<To>& candidates, const Address& address, const FieldPath& path) {
+    // A longer name belongs to a DNS zone outside the Kubernetes cluster.
+    const std::vector<std::string_view> labels = split(address.host, '.');
+    const bool is_member = labels.size() == 3 && labels[1].ends_with("-headless");
+    if (labels.size() > 2 && !is_member && std::ranges::count(labels, "svc") == 0) return;
     for (const To& candidate : candidates) {
       if (!address.host.starts_with(candidate.name)) continue;
       const Target target = target_of(candidate);

@@ -73,7 +73,23 @@ std::vector<MatrixEnvironment> environments_of(const Document& document, const S
   return environments;
 }
 
+std::vector<Document> matrices_in(const std::vector<Source>& sources, Diagnostics& unreadable) {
+  std::vector<Document> documents;
+  for (std::size_t i = 0; i < sources.size(); ++i) read_documents(sources[i], static_cast<std::uint32_t>(i), documents, unreadable);
+  Diagnostics ignored;
+  documents = with_lists_opened(std::move(documents), sources, ignored);
+  std::erase_if(documents, [](const Document& document) { return !is_render_matrix(document.root); });
+  return documents;
+}
+
 }  // namespace
+
+std::vector<MatrixEnvironment> matrix_environments(const std::vector<Source>& sources) {
+  Diagnostics problems;
+  const std::vector<Document> matrices = matrices_in(sources, problems);
+  if (matrices.empty()) return {};
+  return environments_of(matrices.back(), sources[matrices.back().source], problems);
+}
 
 std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics) {
   std::vector<Document> documents;
@@ -95,12 +111,9 @@ std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnost
 
 TextList environment_settings(const std::vector<Source>& sources, std::size_t first_source, const std::string& name,
                               const TextList* fallback, Diagnostics& diagnostics) {
-  std::vector<Document> documents;
   Diagnostics unreadable;
-  for (std::size_t i = 0; i < sources.size(); ++i) read_documents(sources[i], static_cast<std::uint32_t>(i), documents, unreadable);
+  std::vector<Document> documents = matrices_in(sources, unreadable);
   if (unreadable.has_errors()) return {};  // The compiler reports these errors.
-  documents = with_lists_opened(std::move(documents), sources, unreadable);
-  std::erase_if(documents, [](const Document& document) { return !is_render_matrix(document.root); });
   if (documents.empty() && fallback != nullptr) return *fallback;
   if (documents.empty()) {
     Diagnostic missing;

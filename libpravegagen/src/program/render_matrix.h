@@ -28,6 +28,9 @@ const Table& table_of<RenderMatrixSpec>();
 // The environments of the one RenderMatrix in the source; none when there is an error. No two have one name.
 [[nodiscard]] std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics);
 
+// Returns the environments of the RenderMatrix in the sources, or none if it is missing or invalid.
+[[nodiscard]] std::vector<MatrixEnvironment> matrix_environments(const std::vector<Source>& sources);
+
 // Returns the settings of the named environment of the RenderMatrix in the sources. `first_source` is the index of the first source in
 // diagnostics. If the sources have no RenderMatrix, it returns `fallback`, or reports an error if that is null.
 [[nodiscard]] TextList environment_settings(const std::vector<Source>& sources, std::size_t first_source, const std::string& name,

@@ -247,9 +247,8 @@ void size_init_containers(Model& model) {
     if (workload.secret_properties)
       inherit_resources(workload, workload.secret_properties->container, workload.secret_properties->resources);
   });
-  for (PravegaModel& pravega : model.pravega) {
-    if (pravega.controller.plugins) inherit_resources(pravega.controller.workload, "plugin-", pravega.controller.plugins->resources);
-  }
+  for_each_plugins(model,
+                   [](PluginsModel& plugins, WorkloadModel& workload) { inherit_resources(workload, "plugin-", plugins.resources); });
 }
 
 }  // namespace pvg::hardened

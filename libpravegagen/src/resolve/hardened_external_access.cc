@@ -8,6 +8,7 @@
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/spec_access.h"
 #include "text/trim.h"
 
 namespace pvg::hardened {
@@ -25,9 +26,11 @@ TextMap annotations(const PravegaResource& resource, const std::optional<TextMap
   return out;
 }
 
-std::string traffic_policy(const std::optional<std::string>& given) {
+std::string traffic_policy(const PravegaSpec& pravega) {
+  const std::string& given = value_or_empty(pravega.segment_store_external_traffic_policy);
+  if (given.empty() && shares_metallb_address(pravega)) return "Cluster";
   // Local keeps the client's address and saves a hop.
-  return equal_ignoring_case(value_or_empty(given), "Cluster") ? "Cluster" : "Local";
+  return equal_ignoring_case(given, "Cluster") ? "Cluster" : "Local";
 }
 
 // The API server accepts these fields only for a Service of type LoadBalancer.
@@ -113,7 +116,7 @@ void resolve_external_access(const PravegaResource& resource, SegmentStoreModel&
     service.publishes_not_ready = true;
     service.type = type;
     service.annotations = annotations(resource, pravega.segment_store_svc_annotations, service.name);
-    service.traffic_policy = traffic_policy(pravega.segment_store_external_traffic_policy);
+    service.traffic_policy = traffic_policy(pravega);
     service.load_balancer_ip = value_or_empty(pravega.segment_store_load_balancer_ip);
     service.port = service.load_balancer_ip.empty() ? model.port : shared[static_cast<std::size_t>(i)];
     service.target_port = model.port;

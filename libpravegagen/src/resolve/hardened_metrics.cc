@@ -22,11 +22,6 @@ std::string endpoint(const MetricsSpec& metrics) { return value_or_empty(metrics
 
 }  // namespace
 
-std::optional<MetricsSink> sink_of(const std::optional<MetricsSpec>& metrics) {
-  if (!metrics || is_scraped(metrics)) return std::nullopt;
-  return MetricsSink{port_of(*metrics), value_or_empty(metrics->provider) == "statsd"};
-}
-
 // The controller's keys are the segment store's behind "controller.".
 void add_pravega_metrics(const std::optional<MetricsSpec>& metrics, std::string_view prefix, TextMap& properties) {
   if (!metrics) return;

@@ -44,7 +44,7 @@ std::string wait_for(const PravegaResource& resource, const PravegaLinks& links)
   if (links.bookkeeper == nullptr) return awaited_address(value_or_empty(resource.spec.bookkeeper_uri));
   const BookkeeperResource& bookies = *links.bookkeeper;
   const std::string service = names::bookie_headless(bookies.name, value_or_empty(bookies.spec.headless_svc_name_suffix));
-  if (bookies.namespace_ == resource.namespace_) return service + ":" + std::to_string(kBookiePort);
+  if (bookies.namespace_ == resource.namespace_ || bookies.namespace_.empty()) return service + ":" + std::to_string(kBookiePort);
   return service + "." + bookies.namespace_ + ".svc:" + std::to_string(kBookiePort);
 }
 
@@ -138,6 +138,15 @@ void publish_name(const PravegaResource& resource, SegmentStoreModel& model) {
   model.published_address = "$(POD_NAME)." + model.headless_service + ".$(POD_NAMESPACE).svc";
 }
 
+// A pod can mount only the ConfigMaps of its own namespace, so segment stores in another one get a copy of the bookies' script.
+void mount_topology(const PravegaResource& resource, const BookkeeperResource& bookies, const Platform& platform,
+                    SegmentStoreModel& model) {
+  FilesModel& files = model.topology_files.emplace(topology_files(bookies));
+  if (bookies.namespace_ == resource.namespace_) return;
+  files.config_map = names::segment_store_topology(resource.name);
+  model.topology = {files.config_map, model.workload.labels.object, topology_config(bookies, platform).data};
+}
+
 }  // namespace
 
 SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
@@ -175,7 +184,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   add_pravega_metrics(pravega.metrics, "", options_of_server);
   if (links.bookkeeper != nullptr && is_rack_aware(*links.bookkeeper)) {
     add_pravega_topology(*links.bookkeeper, options_of_server);
-    model.topology_files = topology_files(*links.bookkeeper);
+    mount_topology(resource, *links.bookkeeper, platform, model);
   }
   if (is_scraped(pravega.metrics)) {
     // The server answers its own loopback address alone unless it is told.

@@ -10,7 +10,6 @@
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
 #include "resources/spec_access.h"
-#include "text/kubernetes_names.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -21,8 +20,6 @@ using Peers = std::vector<NetworkPeerModel>;
 using Ports = std::vector<NetworkPortModel>;
 using Rules = std::vector<NetworkRuleModel>;
 
-constexpr std::int32_t kDns = 53;
-constexpr std::int32_t kOpenshiftDns = 5353;
 constexpr std::int32_t kHttps = 443;
 constexpr std::int32_t kApiServer = 6443;
 
@@ -68,7 +65,7 @@ NetworkPeerModel listed_peer(const NetworkPolicyPeer& written) {
 }
 
 // Names are looked up wherever the cluster's DNS is. A policy sees the port of its pods, not that of its Service.
-NetworkRuleModel dns() { return {{}, {{kDns, "TCP"}, {kDns, "UDP"}, {kOpenshiftDns, "TCP"}, {kOpenshiftDns, "UDP"}}}; }
+NetworkRuleModel dns() { return {{}, {{kDnsPort, "TCP"}, {kDnsPort, "UDP"}, {kOpenshiftDnsPort, "TCP"}, {kOpenshiftDnsPort, "UDP"}}}; }
 
 // What is named by address alone may be anywhere.
 Ports ports_of(const std::optional<std::string>& addresses, std::int32_t otherwise) {
@@ -97,49 +94,6 @@ void add_job(std::string_view component, const std::string& its_namespace, std::
   peer.pods = {{"app.kubernetes.io/component", std::string(component)}};
   const auto same = [&](const NetworkPeerModel& p) { return p.namespace_ == peer.namespace_ && p.pods == peer.pods; };
   if (std::none_of(peers.begin(), peers.end(), same)) peers.push_back(std::move(peer));
-}
-
-// A policy sees the port of a pod, which can differ from the port of its Service. If the host can be a Service, all ports of that namespace
-// are therefore allowed.
-void add_service_namespace(std::string_view host, Rules& egress) {
-  const std::string name = lower_case(host);
-  const std::vector<std::string_view> labels = split(name, '.');
-  const auto count = static_cast<std::size_t>(std::ranges::find(labels, "svc") - labels.begin());
-  if (count == 0 || (count > 2 && count == labels.size()) || name == "localhost" || dns_label_problem(labels[count - 1])) return;
-  NetworkPeerModel peer;
-  if (count > 1) peer.namespace_ = labels[count - 1];
-  egress.push_back({{std::move(peer)}, {}});
-}
-
-// Scraped metrics are fetched, others sent.
-void add_metrics_sink(const std::optional<MetricsSpec>& metrics, Rules& egress) {
-  const auto sink = hardened::sink_of(metrics);
-  if (!sink) return;
-  egress.push_back({{}, {{sink->port, sink->datagrams ? "UDP" : "TCP"}}});
-  add_service_namespace(value_or_empty(metrics->host), egress);
-}
-
-// An empty URI stands for the default endpoint of a cloud.
-void add_web_server(std::string_view uri, Rules& egress) {
-  const std::int32_t usual = uri.starts_with("http://") ? 80 : kHttps;
-  if (const std::size_t scheme = uri.find("://"); scheme != std::string_view::npos) uri.remove_prefix(scheme + 3);
-  const auto addresses = parse_addresses(uri.substr(0, uri.find_first_of("/?#,")));
-  egress.push_back({{}, {tcp(addresses.empty() ? usual : addresses.front().port.value_or(usual))}});
-  if (!addresses.empty()) add_service_namespace(addresses.front().host, egress);
-}
-
-// The node mounts a file system, so it needs no rule. The NameNode of HDFS redirects clients to any DataNode, and the connections of custom
-// storage are unknown.
-void add_storage(const PravegaSpec& pravega, Rules& egress) {
-  const LongTermStorage& storage = value_or_empty(pravega.longterm_storage);
-  const auto web = [&](const std::optional<std::string>& endpoint, std::string_view overriding_option) {
-    add_web_server(option(value_or_empty(pravega.options), overriding_option).value_or(value_or_empty(endpoint)), egress);
-  };
-  if (storage.hdfs || storage.custom) egress.push_back({});
-  if (storage.ecs) add_web_server(value_or_empty(storage.ecs->config_uri), egress);
-  if (storage.s3) web(storage.s3->endpoint, "s3.connect.config.uri");
-  if (storage.azure) web(storage.azure->endpoint, "azure.endpoint");
-  if (storage.gcp) add_web_server("", egress);
 }
 
 // A policy of a workload's own pods, which may always look names up.
@@ -214,7 +168,6 @@ class Network {
     if (is_scraped(resource.spec.metrics)) add_scrapers(any_prometheus(), model.http_port.value_or(0), policy.ingress);
     policy.egress.push_back({{pods(workload, here)}, {tcp(model.port)}});
     add_zookeeper(links_.bookkeeper[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
-    add_metrics_sink(resource.spec.metrics, policy.egress);
     if (!model.auto_recovery) return;
 
     // AutoRecovery makes the same connections as a bookie, and only Prometheus connects to it.
@@ -240,8 +193,8 @@ class Network {
     add_segment_stores(model, here, policy.egress);
     add_bookies(i, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
-    add_storage(pravega, policy.egress);
-    add_metrics_sink(pravega.metrics, policy.egress);
+    // effective/policies.h allows the storage and the metrics server. The connections of a custom binding are not known.
+    if (value_or_empty(pravega.longterm_storage).custom) policy.egress.push_back({});
     if (!is_outside) return;
     Peers usual;
     for (const AddressRange& range : platform_.api_server) {
@@ -266,7 +219,6 @@ class Network {
     if (!model.peer_service.empty()) policy.egress.push_back({{pods(model.workload, here)}, {tcp(model.rest_port)}});
     add_segment_stores(model_.pravega[i].segment_store, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
-    add_metrics_sink(value_or_empty(resource.spec.pravega).metrics, policy.egress);
   }
 
  private:
@@ -324,9 +276,6 @@ class Network {
     if (linked == nullptr) {
       const Ports ports = ports_of(uri, kZookeeperClientPort);
       egress.push_back({{}, ports.empty() ? Ports{tcp(kZookeeperClientPort)} : ports});
-      for (const Address& server : parse_addresses(value_or_empty(uri))) {
-        if (server.port.value_or(kZookeeperClientPort) != kZookeeperClientPort) add_service_namespace(server.host, egress);
-      }
       return;
     }
     const ZookeeperModel& model = model_.zookeeper[static_cast<std::size_t>(linked - program_.zookeeper.data())];

@@ -47,9 +47,7 @@ void list_disposable_volumes(Model& model) {
   for_each_workload(model, [](Component /*component*/, WorkloadModel& workload) {
     for (const ScratchModel& scratch : workload.scratch) workload.disposable_volumes.push_back(scratch.volume);
   });
-  for (PravegaModel& pravega : model.pravega) {
-    if (pravega.controller.plugins) pravega.controller.workload.disposable_volumes.push_back(pravega.controller.plugins->volume);
-  }
+  for_each_plugins(model, [](PluginsModel& plugins, WorkloadModel& workload) { workload.disposable_volumes.push_back(plugins.volume); });
 }
 
 Model resolve_hardened(const Program& program, const Links& links, const Platform& platform) {

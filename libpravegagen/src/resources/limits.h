@@ -14,7 +14,8 @@ inline constexpr std::size_t kDocuments = 10'000;
 inline constexpr std::int64_t kReplicas = 10'000;
 
 // The totals of one input. With them, every command needs less than 1 GiB.
-inline constexpr std::int64_t kRepeatedObjects = 50'000;  // The Services of single segment stores, and the StatefulSets of zones.
+inline constexpr std::int64_t kRepeatedObjects = 50'000;   // The Services of single segment stores, and the StatefulSets of zones.
+inline constexpr std::int64_t kRepeatedBytes = 128 << 20;  // The text of the input that those objects repeat.
 inline constexpr std::int64_t kClaims = 200'000;
 
 // The ledger, journal and index directories of one bookie.

@@ -1,4 +1,5 @@
 #include "resources/object_names.h"
+#include <algorithm>
 
 #include "text/trim.h"
 
@@ -34,9 +35,12 @@ std::string zookeeper_admin_server(std::string_view cluster) { return joined(clu
 std::string zookeeper_account(std::string_view cluster) { return joined(cluster, "zookeeper"); }
 
 std::string zookeeper_size_job(std::string_view cluster, std::int32_t size, std::string_view hash) {
-  return joined(joined(joined(cluster, "size"), std::to_string(size)), hash.substr(0, 8));
+  // The names of its Services limit a cluster's name to 50 characters, so a part of the hash always remains.
+  return joined(joined(joined(cluster, "size"), std::to_string(size)), hash.substr(0, 8))
+      .substr(0, std::max(kLongestJobName, cluster.size() + 13));
 }
 
+std::string segment_store_topology(std::string_view cluster) { return joined(cluster, "pravega-topology"); }
 std::string segment_store_account(std::string_view cluster) { return joined(cluster, "pravega-segment-store"); }
 std::string controller_external_service(std::string_view cluster) { return joined(cluster, "pravega-controller-external"); }
 std::string segment_store_cluster_role(std::string_view namespace_, std::string_view cluster) {
@@ -84,7 +88,8 @@ std::string claims_pattern(std::string_view template_pattern, std::string_view s
 }
 
 std::string zookeeper_size_jobs_pattern(std::string_view cluster) {
-  return joined(joined(quoted_pattern(cluster), "size"), "[0-9]+-[0-9a-f]{8}");
+  const bool has_whole_hash = zookeeper_size_job(cluster, 100, "00000000").ends_with("-00000000");
+  return joined(joined(quoted_pattern(cluster), "size"), has_whole_hash ? "[0-9]+-[0-9a-f]{8}" : "[0-9]+-[0-9a-f]+");
 }
 
 std::string pod(std::string_view set, std::int32_t ordinal) { return joined(set, std::to_string(ordinal)); }

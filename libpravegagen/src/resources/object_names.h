@@ -9,6 +9,8 @@
 
 namespace pvg::names {
 
+inline constexpr std::size_t kLongestJobName = 63;  // The name becomes a label value of the pods.
+
 // PravegaCluster (pravega-operator api/v1beta1/pravegacluster_types.go, the methods named …NameFor…).
 [[nodiscard]] std::string controller(std::string_view cluster);  // Deployment, ConfigMap, budget
 [[nodiscard]] std::string controller_service(std::string_view cluster, std::string_view suffix);
@@ -24,6 +26,7 @@ namespace pvg::names {
 [[nodiscard]] std::string bookie_zone(std::string_view cluster, std::string_view zone);  // the set of one zone
 [[nodiscard]] std::string auto_recovery(std::string_view cluster);
 [[nodiscard]] std::string bookie_topology(std::string_view cluster);
+[[nodiscard]] std::string segment_store_topology(std::string_view cluster);
 [[nodiscard]] std::string bookie_headless(std::string_view cluster, std::string_view suffix);
 inline constexpr std::string_view kBookieHeadlessSuffix = "bookie-headless";  // unless another is given
 // What tells bookies of the first API whose ledgers they keep (createConfigMap of pravega-operator 0.5).

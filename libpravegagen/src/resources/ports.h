@@ -9,6 +9,8 @@
 
 namespace pvg {
 
+inline constexpr std::int32_t kDnsPort = 53;
+inline constexpr std::int32_t kOpenshiftDnsPort = 5353;  // The port of the DNS pods, which a NetworkPolicy sees.
 inline constexpr std::int32_t kZookeeperClientPort = 2181;
 inline constexpr std::int32_t kBookiePort = 3181;
 inline constexpr std::int32_t kBookieHttpPort = 8080;

@@ -213,7 +213,9 @@ const Table& table_of<PravegaSpec>() {
           "segmentStoreExternalTrafficPolicy",
           {.doc =
                "`externalTrafficPolicy` of the segment stores' external Services. `Local` preserves the client's IP address; `Cluster` "
-               "routes traffic through any node. The value is case-insensitive, and anything other than `Cluster` is treated as `Local`.",
+               "routes traffic through any node. The value is case-insensitive, and anything other than `Cluster` is treated as `Local`. "
+               "In hardened mode, `segmentStoreLoadBalancerIP` with MetalLB's `allow-shared-ip` annotation changes the default to "
+               "`Cluster`.",
            .default_note = "`Local`",
            .zero_is_unset = true,
            .omit_zero = true}),

@@ -61,4 +61,11 @@ std::int64_t segment_containers(const PravegaSpec& pravega) {
   return number_in(options, found.name, kDefault);
 }
 
+bool shares_metallb_address(const PravegaSpec& pravega) {
+  const TextMap& annotations = value_or_empty(pravega.segment_store_svc_annotations);
+  const bool allows_sharing =
+      annotations.contains("metallb.io/allow-shared-ip") || annotations.contains("metallb.universe.tf/allow-shared-ip");
+  return allows_sharing && !value_or_empty(pravega.segment_store_load_balancer_ip).empty();
+}
+
 }  // namespace pvg

@@ -64,4 +64,7 @@ struct Named {
 // The number of segment containers, which never changes.
 [[nodiscard]] std::int64_t segment_containers(const PravegaSpec& pravega);
 
+// Whether the segment stores ask MetalLB for one address. With the traffic policy Local, it shares one only between equal selectors.
+[[nodiscard]] bool shares_metallb_address(const PravegaSpec& pravega);
+
 }  // namespace pvg

@@ -158,6 +158,22 @@ void traffic_policy(const PravegaResource& resource, DecodeContext& context) {
                   "set `segmentStoreExternalTrafficPolicy: Local` (or Cluster)");
 }
 
+void shared_address(const PravegaResource& resource, DecodeContext& context) {
+  const PravegaSpec& pravega = pravega_of(resource);
+  const bool has_several = pravega.segment_store_replicas.value_or(context.mode() == Mode::hardened ? 3 : 1) > 1;
+  if (!value_or_empty(resource.spec.external_access).enabled.value_or(false) || !is_set(pravega.segment_store_load_balancer_ip) ||
+      !has_several)
+    return;
+  const std::string& policy = value_or_empty(pravega.segment_store_external_traffic_policy);
+  const bool is_metallb = shares_metallb_address(pravega);
+  const bool is_cluster = policy.empty() ? is_metallb && context.mode() == Mode::hardened : equal_ignoring_case(policy, "Cluster");
+  if (is_cluster || (!policy.empty() && !is_metallb)) return;
+  context.warning(
+      Code::missing_setting, pravega_path<&PravegaSpec::segment_store_external_traffic_policy>(),
+      "with the traffic policy Local, MetalLB gives the shared address to only one segment store",
+      concat({"set `segmentStoreExternalTrafficPolicy: Cluster`", is_metallb ? "" : ", or Local if your load balancer supports that"}));
+}
+
 // MakeSegmentStoreHeadlessService and others: what is no number becomes 0, which the API server refuses.
 void listener_port(const PravegaResource& resource, DecodeContext& context) {
   if (segment_store_port(options_of(resource))) return;

@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "program/address.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "resources/operator_values.h"
@@ -55,33 +54,6 @@ void check_versions(const PravegaResource& pravega, const BookkeeperResource& bo
                    "set spec.version of both resources to the same minor version");
 }
 
-std::vector<std::string> hosts_of(const std::optional<std::string>& uri) {
-  std::vector<std::string> out;
-  for (const Address& address : parse_addresses(value_or_empty(uri))) out.push_back(address.host);
-  std::sort(out.begin(), out.end());
-  return out;
-}
-
-// The bookies register in their ensemble, and the segment stores look in theirs.
-void check_same_ensemble(const PravegaResource& pravega, const ZookeeperResource* zookeeper, const BookkeeperResource& bookkeeper,
-                         const ZookeeperResource* other, Reporter& reporter) {
-  if (zookeeper != nullptr && zookeeper == other) return;
-  const std::vector<std::string> ours = hosts_of(pravega.spec.zookeeper_uri);
-  const std::vector<std::string> theirs = hosts_of(bookkeeper.spec.zookeeper_uri);
-  if (ours.empty() || theirs.empty()) return;
-  const FieldPath path = field_path<&BookkeeperClusterSpec::zookeeper_uri>();
-  const std::string message = "the bookies register in ZooKeeper at " + *bookkeeper.spec.zookeeper_uri + ", but PravegaCluster " +
-                              quoted(pravega.name) + " looks for them at " + *pravega.spec.zookeeper_uri;
-  if (zookeeper != nullptr && other != nullptr) {
-    reporter.harm(Code::different_ensembles, *bookkeeper.document, path, message,
-                  "set spec.zookeeperUri of both resources to the same ZooKeeper ensemble");
-  } else if (ours != theirs && pravega.namespace_ == bookkeeper.namespace_) {
-    // What is outside the run may be the same ensemble under another name.
-    reporter.warning(Code::different_ensembles, *bookkeeper.document, path, message,
-                     "set spec.zookeeperUri of both resources to the same address");
-  }
-}
-
 // The bookies of a converted resource need a ConfigMap, which is made with them. That of a ZookeeperCluster of the same name has the same
 // name, and holds nothing that the bookies need.
 void check_made_up_config_maps(const Program& program, Diagnostics& diagnostics) {
@@ -96,6 +68,16 @@ void check_made_up_config_maps(const Program& program, Diagnostics& diagnostics)
                                       ", but the ZookeeperCluster generates a different ConfigMap with the same name",
                                   "run `pravegagen convert`, then rename the bookies' ConfigMap in its output and update spec.envVars"));
   }
+}
+
+// The address of a server without a namespace is a short name.
+template <typename Client, typename Server>
+void check_server_namespace(const Client& client, const Server* server, Reporter& reporter) {
+  if (server == nullptr || !server->namespace_.empty() || client.namespace_.empty()) return;
+  reporter.warning(
+      Code::no_namespace, *server->document, {"metadata"},
+      "this resource has no namespace, so its clients find it only if it is applied to their namespace " + quoted(client.namespace_),
+      "set metadata.namespace or pass --namespace");
 }
 
 // A client reads the trust store of a server's Secret, and a pod sees only Secrets of its own namespace.
@@ -147,16 +129,17 @@ void check_links(const Program& program, const Links& links, Mode mode, Diagnost
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {
     const BookkeeperResource* bookkeeper = bookies_used_by(program, links, i, mode);
     if (bookkeeper == nullptr) continue;
-    const auto index = static_cast<std::size_t>(bookkeeper - program.bookkeeper.data());
     check_versions(program.pravega[i], *bookkeeper, reporter);
-    check_same_ensemble(program.pravega[i], links.pravega[i].zookeeper, *bookkeeper, links.bookkeeper[index].zookeeper, reporter);
   }
   for (std::size_t i = 0; i < links.pravega.size(); ++i) {
+    check_server_namespace(program.pravega[i], links.pravega[i].zookeeper, reporter);
     check_trust_store(program.pravega[i], links.pravega[i].zookeeper, reporter);
+    check_server_namespace(program.pravega[i], links.pravega[i].bookkeeper, reporter);
     check_trust_store(program.pravega[i], links.pravega[i].bookkeeper, reporter);
     check_bookie_tls(program.pravega[i], links.pravega[i].bookkeeper, reporter);
   }
   for (std::size_t i = 0; i < links.bookkeeper.size(); ++i) {
+    check_server_namespace(program.bookkeeper[i], links.bookkeeper[i].zookeeper, reporter);
     check_trust_store(program.bookkeeper[i], links.bookkeeper[i].zookeeper, reporter);
     check_bookie_java(program.bookkeeper[i], links.bookkeeper[i].zookeeper, reporter);
   }

@@ -165,15 +165,4 @@ void spaces_in_jvm_options(const BookkeeperResource& resource, DecodeContext& co
   check(jvm.extra_opts, &field_path<&BookkeeperClusterSpec::jvm_options, &BookkeeperJvmOptions::extra_opts>);
 }
 
-// The process takes 128Mi while it re-replicates a bookie (docs/performance.md), and its heap is a third of the limit.
-void auto_recovery_memory(const BookkeeperResource& resource, DecodeContext& context) {
-  constexpr std::int64_t kLeast = 192 * kMebi;
-  if (!resource.spec.auto_recovery_resources) return;
-  const std::optional<std::int64_t> limit = memory::limit_in(*resource.spec.auto_recovery_resources);
-  if (!limit || *limit >= kLeast) return;
-  context.warning(Code::memory_sizes, field_path<&BookkeeperClusterSpec::auto_recovery_resources>(),
-                  "AutoRecovery can run out of memory with less than 192Mi, and the ledgers of a lost bookie are then not re-replicated",
-                  "set limits.memory to 384Mi, which is the default");
-}
-
 }  // namespace pvg::rules

@@ -99,20 +99,6 @@ void controllers_missing(const PravegaResource& resource, DecodeContext& context
                   "this field has no default in operator mode, so no controller pods would run", "set `controllerReplicas: 2`");
 }
 
-// MakeControllerPodDisruptionBudget, MakeSegmentstorePodDisruptionBudget.
-void single_replicas(const PravegaResource& resource, DecodeContext& context) {
-  const PravegaSpec& pravega = pravega_of(resource);
-  const auto check = [&](bool single, PathMaker path, std::string_view what) {
-    if (!single) return;
-    context.warning(
-        Code::eviction_impossible, path(),
-        "with a single " + std::string(what) + ", the PodDisruptionBudget allows no evictions, so node drains block indefinitely",
-        set_hint_at(path(), "2") + " or more");
-  };
-  check(pravega.controller_replicas == 1, &pravega_path<&PravegaSpec::controller_replicas>, "controller");
-  check(pravega.segment_store_replicas.value_or(0) <= 1, &pravega_path<&PravegaSpec::segment_store_replicas>, "segment store");
-}
-
 // DefaultBookkeeperUri names three bookies in the namespace default.
 void default_bookies(const PravegaResource& resource, DecodeContext& context) {
   if (is_set(resource.spec.bookkeeper_uri) || resource.namespace_.empty() || resource.namespace_ == "default") return;
@@ -129,44 +115,22 @@ void no_recovery(const BookkeeperResource& resource, DecodeContext& context) {
                   "set `autoRecovery: true`, unless you run a separate auto-recovery service");
 }
 
-void more_than_one_away(const BookkeeperResource& resource, DecodeContext& context) {
-  if (resource.spec.max_unavailable_bookkeeper_replicas.value_or(1) <= 1) return;
-  context.warning(
-      Code::budget_above_quorum, field_path<&BookkeeperClusterSpec::max_unavailable_bookkeeper_replicas>(),
-      "if more than one bookie is evicted at a time, entries stored only on those bookies are unreadable until one of them returns",
-      "set `maxUnavailableBookkeeperReplicas: 1`");
-}
-
-void ensemble_budget(const ZookeeperResource& resource, DecodeContext& context) {
-  const auto& wanted = resource.spec.max_unavailable_replicas;
-  if (!wanted || *wanted == 1) return;
-  context.warning(Code::ignored_value, field_path<&ZookeeperClusterSpec::max_unavailable_replicas>(),
-                  *wanted < 1 ? "this value is ignored: the PodDisruptionBudget always allows at least one eviction"
-                              : "the PodDisruptionBudget allows " + std::to_string(*wanted) +
-                                    " ZooKeeper servers to be evicted at the same time, which increases the risk of losing quorum",
-                  "set `maxUnavailableReplicas: 1`");
+// graph/budgets.h checks the number of evictions.
+void budget(const ZookeeperResource& resource, DecodeContext& context) {
+  check_empty_budget(resource.spec.max_unavailable_replicas, &field_path<&ZookeeperClusterSpec::max_unavailable_replicas>, context);
 }
 
 void budget(const BookkeeperResource& resource, DecodeContext& context) {
   check_empty_budget(resource.spec.max_unavailable_bookkeeper_replicas,
                      &field_path<&BookkeeperClusterSpec::max_unavailable_bookkeeper_replicas>, context);
-  more_than_one_away(resource, context);
 }
 
 void budget(const PravegaResource& resource, DecodeContext& context) {
-  const auto check = [&](const std::optional<std::int32_t>& wanted, std::int32_t replicas, std::string_view servers, PathMaker path) {
-    check_empty_budget(wanted, path, context);
-    if (wanted.value_or(1) <= 1 || *wanted < replicas) return;
-    context.warning(
-        Code::budget_above_quorum, path(),
-        "the PodDisruptionBudget allows all " + std::string(servers) + " to be evicted at the same time, so a node drain can stop Pravega",
-        set_hint_at(path(), std::to_string(std::max(1, replicas - 1))));
-  };
   const PravegaSpec& pravega = pravega_of(resource);
-  check(pravega.max_unavailable_controller_replicas, pravega.controller_replicas.value_or(2), "controllers",
-        &pravega_path<&PravegaSpec::max_unavailable_controller_replicas>);
-  check(pravega.max_unavailable_segment_store_replicas, pravega.segment_store_replicas.value_or(3), "segment stores",
-        &pravega_path<&PravegaSpec::max_unavailable_segment_store_replicas>);
+  check_empty_budget(pravega.max_unavailable_controller_replicas, &pravega_path<&PravegaSpec::max_unavailable_controller_replicas>,
+                     context);
+  check_empty_budget(pravega.max_unavailable_segment_store_replicas, &pravega_path<&PravegaSpec::max_unavailable_segment_store_replicas>,
+                     context);
 }
 
 void ensemble_size(const ZookeeperResource& resource, DecodeContext& context) {
@@ -182,14 +146,6 @@ void ensemble_size(const ZookeeperResource& resource, DecodeContext& context) {
         "an ensemble of " + std::to_string(size) + " servers tolerates no more failures than an ensemble of " + std::to_string(size - 1),
         set_hint("replicas", std::to_string(size - 1)) + " or " + std::to_string(size + 1));
   }
-  if (context.mode() == Mode::hardened) return;  // its budget is not the user's
-  const std::int32_t unavailable = std::max<std::int32_t>(resource.spec.max_unavailable_replicas.value_or(1), 1);
-  const std::int32_t minority = std::max<std::int32_t>((size - 1) / 2, 1);
-  if (unavailable <= minority) return;
-  context.warning(Code::budget_above_quorum, field_path<&ZookeeperClusterSpec::max_unavailable_replicas>(),
-                  "ZooKeeper loses quorum if " + std::to_string(unavailable) + " of its " + std::to_string(size) +
-                      " servers are evicted at the same time",
-                  set_hint("maxUnavailableReplicas", std::to_string(minority)));
 }
 
 }  // namespace pvg::rules

@@ -406,47 +406,70 @@ class Judge {
 using Key = std::tuple<std::string, std::string, std::string>;
 Key key_of(const ClusterName& cluster) { return {cluster.kind, cluster.namespace_, cluster.name}; }
 
-// Returns how many of these bookies a ledger of the client needs, or 0 if the client is not known to use them.
-std::int64_t needed_bookies(const Members& client, const ClusterName& bookkeeper, std::string_view service) {
-  for (const ObservedObject* object : client.objects) {
-    const std::string_view host = split(object->bookie_address, ':').front();
-    if (!host.empty() && std::ranges::count(split(host, '.'), service) > 0) return object->ensemble_size;
-  }
-  const auto expected = std::ranges::find(client.expected, bookkeeper.name, &ExpectedWorkload::bookkeeper);
-  return expected == client.expected.end() ? 0 : (*expected)->ensemble_size;
+// The bookies that a PravegaCluster writes to, and how many of them a ledger needs.
+struct LedgerNeeds {
+  std::vector<Members*> pools;
+  std::int64_t ensemble_size = 0;
+};
+
+// The size that a running segment store reports takes precedence over that of the input.
+LedgerNeeds ledger_needs(const Members& client, const std::string& namespace_, const std::map<ServiceName, Members*>& pools) {
+  LedgerNeeds out;
+  const auto add = [&](const auto* source) {
+    if (source->ensemble_size > 0) out.ensemble_size = source->ensemble_size;
+    for (const ServiceName& service : source->bookie_services) {
+      const auto pool = pools.find({service.name, service.namespace_.empty() ? namespace_ : service.namespace_});
+      if (pool != pools.end() && std::ranges::count(out.pools, pool->second) == 0) out.pools.push_back(pool->second);
+    }
+  };
+  std::ranges::for_each(client.expected, add);
+  std::ranges::for_each(client.objects, add);
+  return out;
 }
 
-// A read-only bookie is a ready pod, but a segment container cannot create a ledger on it.
-void check_writable_bookies(Members& bookies, std::map<Key, Members>& clusters) {
-  const auto health = std::ranges::find_if(bookies.objects, [](const ObservedObject* object) { return object->data.has_value(); });
-  if (health == bookies.objects.end()) return;
-  const ClusterName& name = (*health)->cluster;
-  std::int64_t possible = -std::ssize((*health)->data->read_only_bookies);  // The count once all pods run.
-  std::string_view service;
-  for (const ObservedObject* object : bookies.objects) {
-    if (!object->workload || !counts_as_server(object->component)) continue;
-    possible += object->workload->wanted;
-    service = object->service;
+// A read-only bookie is a ready pod, but a segment container cannot create a ledger on it. The answer of one bookie covers all pools.
+void judge_writable_bookies(const LedgerNeeds& needs, Members& cluster) {
+  const ObservedObject* health = nullptr;
+  std::int64_t possible = 0;  // The count once all pods run.
+  std::int64_t blocked = 0;
+  for (const Members* pool : needs.pools) {
+    blocked += blocked_pods(*pool);
+    for (const ObservedObject* object : pool->objects) {
+      if (health == nullptr && object->data) health = object;
+      if (object->workload && counts_as_server(object->component)) possible += object->workload->wanted;
+    }
   }
-  const std::int64_t writable = (*health)->data->writable_bookies.value_or(std::max<std::int64_t>(possible, 0));
-  const std::int64_t blocked = blocked_pods(bookies);
-  const auto judge = [&](std::int64_t needed, Members& cluster) {
-    cluster.has_writable_bookies = writable >= needed;
-    if (cluster.has_writable_bookies) return;
-    cluster.shared.push_back(
-        {title_of(name.kind, name.name),
-         {possible - blocked < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",
-          concat({"writable bookies: ", std::to_string(writable), ", but a ledger needs ", std::to_string(needed),
-                  possible < needed ? "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"
-                                    : "; writes resume when the stopped bookies are back"})}});
-  };
-  std::int64_t most = 1;
+  const std::int64_t needed = needs.ensemble_size;
+  if (health == nullptr || needed == 0) return;
+  possible -= std::ssize(health->data->read_only_bookies);
+  const std::int64_t writable = health->data->writable_bookies.value_or(std::max<std::int64_t>(possible, 0));
+  cluster.has_writable_bookies = writable >= needed;
+  if (cluster.has_writable_bookies) return;
+  cluster.shared.push_back(
+      {title_of(health->cluster.kind, health->cluster.name),
+       {possible - blocked < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",
+        concat({"writable bookies: ", std::to_string(writable), ", but a ledger needs ", std::to_string(needed),
+                possible < needed ? "; expand full volumes in spec.storage or increase spec.replicas, and run `pravegagen apply`"
+                                  : "; writes resume when the stopped bookies are back"})}});
+}
+
+void check_writable_bookies(std::map<Key, Members>& clusters) {
+  std::map<ServiceName, Members*> pools;
+  std::map<Members*, LedgerNeeds> highest;  // The needs of the most demanding client of each pool.
+  for (auto& [key, members] : clusters) {
+    for (const ObservedObject* object : members.objects) {
+      if (object->data) highest[&members] = {{&members}, 1};
+      if (object->workload && object->component == Component::bookie) pools[{object->service, object->cluster.namespace_}] = &members;
+    }
+  }
   for (auto& [key, client] : clusters) {
-    const std::int64_t needed = std::get<1>(key) == name.namespace_ ? needed_bookies(client, name, service) : 0;
-    if (needed > 0) judge(needed, client);
-    most = std::max(most, needed);
+    const LedgerNeeds needs = ledger_needs(client, std::get<1>(key), pools);
+    judge_writable_bookies(needs, client);
+    for (Members* pool : needs.pools) {
+      if (needs.ensemble_size > highest[pool].ensemble_size) highest[pool] = needs;
+    }
   }
-  judge(most, bookies);
+  for (const auto& [pool, needs] : highest) judge_writable_bookies(needs, *pool);
 }
 
 }  // namespace
@@ -461,7 +484,7 @@ std::vector<ClusterStatus> cluster_statuses(const ObservedObjects& objects, cons
     const auto found = clusters.find(key_of(object.cluster));
     if (found != clusters.end()) found->second.objects.push_back(&object);
   }
-  for (auto& entry : clusters) check_writable_bookies(entry.second, clusters);
+  check_writable_bookies(clusters);
   std::vector<ClusterStatus> out;
   out.reserve(clusters.size());
   for (const auto& [key, members] : clusters) {

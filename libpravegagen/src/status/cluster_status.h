@@ -23,8 +23,8 @@ struct ExpectedWorkload {
   std::string kind;
   std::string name;
   std::optional<std::int64_t> replicas;  // none: an autoscaler's
-  // Segment stores only: their BookkeeperCluster, if it is in the input, and how many bookies a ledger needs.
-  std::string bookkeeper = {};
+  // Segment stores only: the headless Services of their bookies, and how many bookies a ledger needs.
+  std::vector<ServiceName> bookie_services = {};
   std::int64_t ensemble_size = 0;
   std::string checksum = {};
 };

@@ -14,6 +14,7 @@
 #include "compare/live_objects.h"
 #include "graph/graph.h"
 #include "health/servers.h"
+#include "program/address.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -93,8 +94,8 @@ struct ObservedObject {
   std::map<std::string, std::string, std::less<>> claim_mounts;  // The names of a pod's persistent volumes, by mount path.
   std::string service;                                           // The headless Service of a StatefulSet.
   std::string local_provisioner;                                 // The provisioner of a PVC, if each node has its own copy of the volume.
-  // A segment store reports the address of its bookies, and how many of them a ledger needs.
-  std::string bookie_address;
+  // A segment store reports the Services of its bookies, and how many of them a ledger needs.
+  std::vector<ServiceName> bookie_services;
   std::int64_t ensemble_size = 0;
 };
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "change/servers.h"
 #include "compare/object_shapes.h"
 #include "health/segment_store_log.h"
 #include "model/scripts.h"
@@ -145,6 +146,21 @@ void observe_failed_snapshots(std::string_view containers, ObservedObject& pod) 
             pod);
 }
 
+// The first line is the variable WAIT_FOR, and the others are JVM options.
+void observe_settings(std::string_view settings, ObservedObject& pod) {
+  constexpr std::string_view kAwaited = "WAIT_FOR=";
+  if (!has_phrase(settings, kAwaited)) return;
+  const auto variable = [](std::string_view name, std::string_view value) { return Value::map({{"name", name}, {"value", value}}); };
+  const Value variables =
+      Value::list({variable("WAIT_FOR", text_between(settings, kAwaited, "\n")), variable("JAVA_TOOL_OPTIONS", settings)});
+  const Value containers = Value::list({Value::map({{"name", names::kSegmentStoreContainer}, {"env", variables}})});
+  const Value spec = Value::map({{"template", Value::map({{"spec", Value::map({{"containers", containers}})}})}});
+  const ComparedObject workload{"apps/v1", "StatefulSet", pod.cluster.namespace_, pod.name, nullptr, Value::map({{"spec", spec}})};
+  const effective::IndexedServer store = change::indexed_server(workload, change::server_config(workload, {}));
+  pod.bookie_services = store.bookie_services;
+  pod.ensemble_size = store.quorums.value_or(LedgerModel()).ensemble;
+}
+
 void observe_server_report(const Value& report, ObservedObject& pod) {
   if (const std::string_view error = report.text_at("error"); !error.empty() && pod.pod && pod.pod->is_ready) {
     const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
@@ -172,13 +188,7 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
     pod.troubles.push_back({Weight::blocks, std::string(kStorageFails),
                             concat({"a volume does not respond", kStorageConsequence, "; check the server of long-term storage"})});
   }
-  pod.bookie_address = text_between(settings, "WAIT_FOR=", "\n");
-  if (pod.bookie_address.empty()) return;
-  pod.ensemble_size = 3;
-  // Pravega prefers the older name.
-  for (const std::string_view option : {"-Dbookkeeper.ensemble.size=", "-Dbookkeeper.bkEnsembleSize="}) {
-    if (has_phrase(settings, option)) pod.ensemble_size = leading_number(settings.substr(settings.rfind(option) + option.size()));
-  }
+  observe_settings(settings, pod);
 }
 
 }  // namespace

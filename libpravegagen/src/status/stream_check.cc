@@ -58,7 +58,7 @@ Value environment(const StreamCheck& check) {
 
 }  // namespace
 
-Value stream_check_job(const StreamCheck& check) {
+Value stream_check_job(const StreamCheck& check, const Platform& platform) {
   const Value amounts = Value::map({{"cpu", "100m"}, {"memory", "64Mi"}});
   Value container =
       Value::map({{"command", Value::list({"/bin/sh", "-c", concat({check.credentials.empty() ? "" : kCredentialsScript, kCheckScript})})},
@@ -70,7 +70,7 @@ Value stream_check_job(const StreamCheck& check) {
   Value job = own_job(*check.controller,
                       {check.cluster, "-stream-check", names::kStreamCheckJob, JobRole::client, std::move(container), std::move(spec)})
                   .tree;
-  add_job_metadata(check.job_metadata, JobRole::client, *member_at(job, "spec.template"));
+  add_shared_settings(platform, JobRole::client, job);
   return job;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "compare/object_difference.h"
+#include "model/platform.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -15,7 +16,6 @@ struct StreamCheck {
   const ComparedObject* controller = nullptr;  // its Deployment: image, accounts of users and the like are taken from it
   const ComparedObject* service = nullptr;     // what clients of the controller connect to
   bool tls = false;
-  Value job_metadata = {};  // See Platform::job_metadata.
   // These are the sources of the segment stores' credentials. They are empty without authentication.
   std::string credentials = {};    // The Secret with the method and the token.
   std::string inline_secret = {};  // The generated Secret, if the token is an option.
@@ -23,6 +23,6 @@ struct StreamCheck {
   bool has_plugin = false;
 };
 
-[[nodiscard]] Value stream_check_job(const StreamCheck& check);
+[[nodiscard]] Value stream_check_job(const StreamCheck& check, const Platform& platform);
 
 }  // namespace pvg

@@ -8,7 +8,6 @@
 #include <variant>
 
 #include "catalog/secrets.h"
-#include "graph/claims.h"
 #include "kubernetes/encode.h"
 #include "resources/object_names.h"
 #include "resources/operator_values.h"
@@ -208,7 +207,8 @@ class TopologyMaker {
     if (run_.links.pravega[i].bookkeeper == nullptr) {
       link(store, outside(Role::bookie, "Bookies", resource.spec.bookkeeper_uri), "");
     }
-    link(store, outside(Role::storage, "Long-term storage", storage_place(resource)), "");
+    const effective::IndexedServer* stores = run_.servers.indexed(resource.document, Component::segment_store);
+    link(store, outside(Role::storage, "Long-term storage", stores == nullptr ? "" : stores->storage.written), "");
   }
 
   // What this run does not make; two that use the same have it in common.

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "effective/rendered_servers.h"
 #include "graph/edges.h"
 #include "model/model.h"
 #include "program/link.h"
@@ -69,6 +70,7 @@ struct Run {
   const Links& links;
   const Model& model;  // with the network policies of its workloads, whether they are rendered or not
   const Graph& graph;
+  effective::RenderedServers& servers;
   const std::vector<Edge>& edges;
   const std::vector<survival::NamedStack>& stacks;
   bool has_listed_clients = false;  // NetworkPolicies admit only the clients that the RenderConfig lists.

@@ -32,6 +32,8 @@ class JsonWriter {
   void integer(std::int64_t value);
   void number(double value);  // as Go's encoding/json writes a float64
   void string(std::string_view value);
+  // Leaves the text so far in the string, from which the caller may remove it.
+  void flush() { out_.finish(); }
 
  private:
   void before_value();

@@ -1,4 +1,4 @@
-#include "graph/claims.h"
+#include "effective/claims.h"
 
 #include <gtest/gtest.h>
 
@@ -31,9 +31,10 @@ std::string with_storage(const std::string& storage) {
   return "  zookeeperUri: zk-client:2181\n  bookkeeperUri: bk-bookie-headless:3181\n  pravega: {longtermStorage: {" + storage + "}}";
 }
 
+// Returns the key that earlier releases stored. A normal form can follow it.
 std::string storage(const std::string& storage, const std::string& config = "") {
   const std::vector<std::string> all = claims(with_storage(storage), ClaimKind::storage, config);
-  return all.size() == 1 ? all.front() : std::to_string(all.size()) + " claims";
+  return all.size() == 1 || all.size() == 2 ? all.front() : std::to_string(all.size()) + " claims";
 }
 
 TEST(Claims, EveryStorageByWhereItIs) {
@@ -47,6 +48,16 @@ TEST(Claims, EveryStorageByWhereItIs) {
   EXPECT_EQ(storage("filesystem: {nfs: {server: h, path: /e, size: 1Gi}}"), "h:/e");
   EXPECT_EQ(storage("filesystem: {persistentVolumeClaim: {claimName: c}}", "kubernetesCluster: eu"),
             "PersistentVolumeClaim s/c of the Kubernetes cluster eu");
+}
+
+TEST(Claims, NormalFormsNeverChange) {
+  const auto normal = [](const std::string& storage) { return claims(with_storage(storage), ClaimKind::storage).back(); };
+  EXPECT_EQ(normal("s3: {bucket: b, prefix: x, endpoint: 'https://H.s.svc:443/', region: r, credentialsSecret: c}"), "s3://b/x/ at h.s");
+  EXPECT_EQ(normal("s3: {bucket: b, endpoint: 'https://s3.eu-west-1.amazonaws.com', region: r, credentialsSecret: c}"), "s3://b/p/");
+  EXPECT_EQ(normal("ecs: {configUri: 'http://h:9020?namespace=n', bucket: b, prefix: x, credentials: c}"),
+            "s3://b/x/ at h.s:9020 namespace=n");
+  EXPECT_EQ(normal("hdfs: {uri: 'hdfs://h:8020/', root: /r/, replicationFactor: 3}"), "hdfs://h.s/r");
+  EXPECT_EQ(normal("filesystem: {nfs: {server: h, path: /e//f/, size: 1Gi}}"), "h:/e/f");
 }
 
 TEST(Claims, AClaimOfItsOwnIsNoOneElses) {
@@ -65,8 +76,11 @@ TEST(Claims, AnEnsembleUnderAnyOfItsNames) {
   EXPECT_EQ(metadata("zk-client.s:2181"), wanted);
   EXPECT_EQ(metadata("zk-client.s.svc:2181"), wanted);
   EXPECT_EQ(metadata("zk-client.s.svc.cluster.local:2181"), wanted);
-  EXPECT_EQ(metadata("b.example.com:2181,10.0.0.1:2181"),
-            std::vector<std::string>{"/pravega/p in the ZooKeeper ensemble 10.0.0.1,b.example.com"});
+  EXPECT_EQ(
+      metadata("b.example.com:2181,10.0.0.1:2181"),
+      (std::vector<std::string>{"/pravega/p in the ZooKeeper ensemble 10.0.0.1,b.example.com",
+                                "/pravega/p in the ZooKeeper ensemble 10.0.0.1", "/pravega/p in the ZooKeeper ensemble b.example.com"}));
+  EXPECT_EQ(metadata("zk-0.zk-headless.s:2181").back(), wanted.front());
 }
 
 TEST(Claims, AddressesOutside) {

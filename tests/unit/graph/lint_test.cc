@@ -193,7 +193,6 @@ TEST(Lint, FindsOneFaultInASet) {
 }
 
 TEST(Lint, FindsOneFaultInOtherObjects) {
-  EXPECT_EQ(found_in("{kind: PodDisruptionBudget, metadata: {name: b}, spec: {maxUnavailable: 0}}"), Found{"L07 spec.maxUnavailable"});
   EXPECT_EQ(found_in("{kind: ConfigMap, metadata: {name: c}, data: {TOKEN_SIGNING_KEY: secret}}"),
             Found{"L13 data[\"TOKEN_SIGNING_KEY\"]"});
   EXPECT_EQ(found_in("{kind: ConfigMap, metadata: {name: c}, data: {TOKEN_SIGNING_KEY: ''}}"), Found{});

@@ -213,7 +213,6 @@ TEST(PravegaRules, WhatTheOperatorChangesOrIgnores) {
 TEST(PravegaRules, ReplicasAndAddresses) {
   const Decoding run = checked(test::pravega("  pravega: {segmentStoreReplicas: 1}\n"));
   EXPECT_TRUE(run.has(kWarning, Code::missing_setting, "spec.pravega.controllerReplicas"));
-  EXPECT_TRUE(run.has(kWarning, Code::eviction_impossible, "spec.pravega.segmentStoreReplicas"));
   EXPECT_TRUE(run.has(kWarning, Code::foreign_default, "spec.bookkeeperUri"));
 }
 
@@ -276,8 +275,6 @@ TEST(ZookeeperRules, EnsembleAndBudget) {
   EXPECT_TRUE(checked(test::zookeeper("  replicas: 2\n")).has(kWarning, Code::ensemble_size, "spec.replicas"));
   EXPECT_TRUE(checked(test::zookeeper("  replicas: 4\n")).has(kWarning, Code::ensemble_size, "spec.replicas"));
   EXPECT_TRUE(checked(test::zookeeper("  replicas: 5\n  maxUnavailableReplicas: 2\n")).lines().empty());
-  EXPECT_TRUE(checked(test::zookeeper("  replicas: 5\n  maxUnavailableReplicas: 3\n"))
-                  .has(kWarning, Code::budget_above_quorum, "spec.maxUnavailableReplicas"));
   EXPECT_TRUE(checked(test::zookeeper("  maxUnavailableReplicas: 0\n")).has(kWarning, Code::replaced_value, "spec.maxUnavailableReplicas"));
 }
 

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-GALLERY = sorted((pathlib.Path(__file__).resolve().parents[2] / "examples/gallery").glob("*.yaml"))
+GALLERY = sorted((pathlib.Path(__file__).resolve().parents[3] / "examples/gallery").glob("*.yaml"))
 # The pods start and serve without these objects. All others are needed.
 OPTIONAL_ROLES = {"workload", "sizeJob", "disruptionBudget", "networkPolicy", "autoscaler", "podMonitor", "alerts", "dashboard", "adminService"}
 

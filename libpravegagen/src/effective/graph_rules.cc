@@ -1,0 +1,204 @@
+#include "effective/graph_rules.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "graph/audit_pod.h"
+#include "graph/budgets.h"
+#include "graph/write_node.h"
+#include "resources/limits.h"
+#include "resources/object_names.h"
+#include "schema/value_text.h"
+#include "text/trim.h"
+
+namespace pvg::effective {
+
+namespace {
+
+std::string_view used_account(const kube::PodTemplate& pod) {
+  const std::string_view name = pod.merged.is_null() ? pod.spec.service_account_name : at(pod.merged, "spec").text_at("serviceAccountName");
+  return name.empty() ? "default" : name;
+}
+
+std::string_view purpose_text(Purpose purpose) {
+  switch (purpose) {
+    case Purpose::dns: return "DNS";
+    case Purpose::zookeeper: return "ZooKeeper";
+    case Purpose::storage: return "long-term storage";
+    case Purpose::metrics: return "the metrics server";
+    case Purpose::proxy: return "the proxy";
+    default: return "a server outside the input";
+  }
+}
+
+class GraphRules {
+ public:
+  GraphRules(const Graph& graph, RenderedServers& servers, Mode mode, Diagnostics& diagnostics)
+      : graph_(graph), servers_(servers), mode_(mode), diagnostics_(diagnostics) {}
+
+  void check_objects() {
+    for (const Node& node : graph_.nodes) {
+      if (!node.overlaid.is_null() && node.role == Role::workload) check_references(node);
+      if (const auto* service = std::get_if<kube::Service>(&node.object)) check_selector(node, service->selector);
+      if (const auto* budget = std::get_if<kube::PodDisruptionBudget>(&node.object)) check_selector(node, budget->selector);
+      if (node.component == Component::segment_store && node.role == Role::external_service) exposed_.insert(node.origin);
+    }
+    if (exposed_.empty()) return;
+    for (const Node& node : graph_.nodes) {
+      if (node.component == Component::segment_store && node.role == Role::workload && exposed_.contains(node.origin))
+        check_published(node);
+    }
+  }
+
+  void report(const BlockedFlow& blocked) {
+    const Flow& flow = blocked.flow;
+    const std::string port =
+        flow.connection.port == 0 ? "" : concat({" on port ", std::to_string(flow.connection.port), "/", flow.connection.protocol});
+    if (blocked.policy == nullptr) {
+      return warn(*flow.service, Code::broken_edge,
+                  concat({node_title(*flow.from), " connects to ", node_title(*flow.service), port,
+                          ", but that Service does not forward this port to a pod"}),
+                  "change the port of the Service and the address in the server's configuration together");
+    }
+    const std::string target = flow.to != nullptr ? node_title(*flow.to) : std::string(purpose_text(flow.connection.purpose));
+    const std::string message =
+        concat({node_title(*blocked.policy), " blocks the connections from ", node_title(*flow.from), " to ", target, port});
+    if (blocked.policy->overlaid.is_null()) {
+      return warn(*flow.from, Code::blocked_connection, message + ", unless both are applied to the same namespace",
+                  "set metadata.namespace, or pass --namespace");
+    }
+    warn(*blocked.policy, Code::blocked_connection, message,
+         concat({"add a rule to its spec.", blocked.is_ingress ? "ingress" : "egress",
+                 "; if a policy outside the input allows them, waive this warning"}));
+  }
+
+ private:
+  void warn(const Node& node, Code code, std::string message, std::string hint) {
+    detail::Findings(node, mode_, diagnostics_).warning(code, {"metadata", "name"}, std::move(message), std::move(hint));
+  }
+
+  // Returns the objects of this kind and name, by namespace.
+  const std::map<std::string_view, const Node*>& named(std::string_view kind, std::string_view name) {
+    if (by_name_.empty()) {
+      for (const Node& node : graph_.nodes) {
+        const kube::ObjectMeta& meta = kube::metadata(node.object);
+        by_name_[concat({kube::kind(node.object), "/", meta.name})].emplace(meta.namespace_, &node);
+      }
+    }
+    return by_name_[concat({kind, "/", name})];
+  }
+
+  // Only an overlay can move a workload away from its objects. broken_edges() reports those that it has removed.
+  void check_references(const Node& workload) {
+    for_each_reference(workload.overlaid, kube::metadata(workload.object).namespace_, [&](const Reference& one) {
+      const bool is_needed = one.type == EdgeType::mounts || one.type == EdgeType::reads || one.type == EdgeType::runs_as;
+      if (!is_needed || one.is_optional) return;
+      const auto& found = named(one.kind, one.name);
+      if (found.contains(one.namespace_) ||
+          std::ranges::none_of(found, [&](const auto& entry) { return entry.second->origin == workload.origin; }))
+        return;
+      warn(workload, Code::broken_edge,
+           concat({node_title(workload), " needs ", one.kind, "/", one.name, ", which is rendered only in another namespace"}),
+           "set metadata.namespace of the custom resource, so that all of its objects move together");
+    });
+  }
+
+  // A pod template can replace a label that the workload's own selector lacks. broken_edges() reports the same mistake in an overlay.
+  void check_selector(const Node& node, const TextMap& selector) {
+    if (!node.overlaid.is_null() || node.role == Role::external_service || mode_ != Mode::hardened) return;
+    for (const Node* workload : servers_.workloads_of(node.origin, node.component)) {
+      const auto* set = std::get_if<kube::StatefulSet>(&workload->object);
+      if (set == nullptr || set->pod.merged.is_null() || !workload->overlaid.is_null()) continue;
+      for (const auto& [key, value] : selector) {
+        if (set->selector.contains(key) || at(set->pod.merged, {"metadata", "labels"}).text_at(key) == value) continue;
+        warn(node, Code::broken_edge, concat({node_title(node), " does not select the pods of ", node_title(*workload)}),
+             concat({"remove the label ", quoted(key), " from the pod template"}));
+      }
+    }
+  }
+
+  // A segment store reads its published address from the Service that has the name of its pod.
+  void check_published(const Node& workload) {
+    const auto* set = std::get_if<kube::StatefulSet>(&workload.object);
+    const bool has_overlays = !graph_.generated_sources.empty();
+    if (set == nullptr || (set->pod.merged.is_null() && !has_overlays)) return;
+    const std::shared_ptr<const RenderedServer> server = servers_.read(workload);
+    if (!server || !server->config.external_access) return;
+    const std::int64_t count = std::min<std::int64_t>(set->replicas.value_or(1), limits::kReplicas);
+    std::string pod;
+    for (std::int32_t ordinal = 0; ordinal < count; ++ordinal) {
+      pod = names::pod(set->metadata.name, ordinal);
+      if (workload.overlaid.is_null() || named("Service", pod).contains(set->metadata.namespace_)) continue;
+      return warn(workload, Code::broken_edge,
+                  concat({"the segment store ", pod, " has no external Service, so it has no address to publish"}),
+                  "set the count in spec.pravega.segmentStoreReplicas, which also generates the Services and their RBAC permissions");
+    }
+    if (mode_ == Mode::hardened && count > 0) check_permissions(workload, *set, pod);
+  }
+
+  void check_permissions(const Node& workload, const kube::StatefulSet& set, const std::string& last_pod) {
+    constexpr std::string_view kEffect = ", so the segment stores cannot read their external addresses";
+    if (at(set.pod.merged, {"spec", "automountServiceAccountToken"}) == Value(false)) {
+      warn(workload, Code::missing_permission, concat({node_title(workload), " mounts no ServiceAccount token", kEffect}),
+           "remove automountServiceAccountToken from the pod template");
+    }
+    const std::string_view account = used_account(set.pod);
+    const auto is_used = [&](const Value& subject) {
+      const bool has_namespace = subject.find("namespace") == nullptr || subject.text_at("namespace") == set.metadata.namespace_;
+      return subject.text_at("kind") != "ServiceAccount" || (subject.text_at("name") == account && has_namespace);
+    };
+    const std::string_view cluster = at(workload.origin->root, "metadata").text_at("name");
+    const std::string name = names::segment_store_account(cluster);
+    for (const Node* binding : {find("RoleBinding", name, set.metadata.namespace_),
+                                find("ClusterRoleBinding", names::segment_store_cluster_role(set.metadata.namespace_, cluster), "")}) {
+      if (binding == nullptr || std::ranges::any_of(items(at(tree_of(*binding), "subjects")), is_used)) continue;
+      warn(*binding, Code::missing_permission, concat({node_title(*binding), " does not name ServiceAccount ", quoted(account), kEffect}),
+           "add that ServiceAccount to the subjects, or set it in spec.pravega.segmentStoreServiceAccountName");
+    }
+    const Node* role = find("Role", name, set.metadata.namespace_);
+    const auto* generated = role == nullptr ? nullptr : std::get_if<kube::Role>(&role->object);
+    if (generated != nullptr && std::ranges::count(generated->rules.front().resource_names, last_pod) == 0) {
+      warn(workload, Code::missing_permission,
+           concat({node_title(*role), " does not list ", last_pod, ", so that pod cannot read its external address"}),
+           "set the count in spec.pravega.segmentStoreReplicas");
+    }
+  }
+
+  const Node* find(std::string_view kind, std::string_view name, std::string_view namespace_) {
+    const auto& found = named(kind, name);
+    return found.contains(namespace_) ? found.at(namespace_) : nullptr;
+  }
+
+  const Graph& graph_;
+  RenderedServers& servers_;
+  Mode mode_;
+  Diagnostics& diagnostics_;
+  std::set<const Document*> exposed_;
+  std::map<std::string, std::map<std::string_view, const Node*>> by_name_;
+};
+
+}  // namespace
+
+void bind_used_accounts(Graph& graph, const RenderedServers& servers) {
+  for (Node& node : graph.nodes) {
+    if (node.role != Role::permission_binding) continue;
+    const std::vector<const Node*> users = servers.workloads_of(node.origin, node.component);
+    const kube::PodTemplate* pod = users.empty() ? nullptr : pod_template_of(*users.front());
+    if (pod == nullptr) continue;
+    if (auto* binding = std::get_if<kube::RoleBinding>(&node.object)) binding->account = used_account(*pod);
+    if (auto* binding = std::get_if<kube::ClusterRoleBinding>(&node.object)) binding->account = used_account(*pod);
+  }
+}
+
+void check_graph(const Graph& graph, RenderedServers& servers, const std::vector<BlockedFlow>& blocked, Mode mode,
+                 Diagnostics& diagnostics) {
+  check_budgets(graph, mode, diagnostics);
+  if (diagnostics.has_errors()) return;  // The other findings would mostly repeat an error in an object.
+  GraphRules rules(graph, servers, mode, diagnostics);
+  rules.check_objects();
+  for (const BlockedFlow& flow : blocked) rules.report(flow);
+}
+
+}  // namespace pvg::effective
