@@ -1,12 +1,15 @@
 #include "fleet/fleet_review.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "cli/messages.h"
 #include "cli/options.h"
 #include "cli/request.h"
+#include "effective/claims.h"
 #include "fleet/fleet_claims.h"
 #include "fleet/fleet_programs.h"
 #include "io/files.h"
@@ -86,6 +89,27 @@ Survey survey(const Arguments& arguments) {
   return out;
 }
 
+using ClusterNames = std::set<std::string>;
+
+ClusterNames cluster_names(const Survey& survey) {
+  ClusterNames out;
+  for (const RecordedClaim& claim : survey.claims) {
+    if (claim.kind == claim_kind_text(pvg::ClaimKind::name)) out.insert(claim.what);
+  }
+  return out;
+}
+
+// A deployment whose files are renamed still updates the same clusters, so their names find its previous version.
+std::map<ClusterNames, const FleetProgram*> removed_programs(const Arguments& arguments, const Side& old, const Side& now) {
+  std::map<ClusterNames, const FleetProgram*> out;
+  for (const FleetProgram& program : old.fleet.programs) {
+    if (program_of(now, program.name) != nullptr) continue;
+    out.emplace(cluster_names(survey(arguments_of(arguments, old, nullptr, old, program))), &program);
+  }
+  out.erase(ClusterNames());
+  return out;
+}
+
 int report_conflicts(const std::vector<FleetProgram>& programs, const std::vector<Survey>& surveys, bool is_strict) {
   FleetClaims claims(programs.size());
   for (std::size_t i = 0; i < programs.size(); ++i) claims.set(i, surveys[i].claims);
@@ -116,6 +140,7 @@ int review_fleet(const Arguments& arguments, const Review& review) {
   int worst = now.fleet.problems.empty() ? kSuccess : kInvalidInput;
   std::size_t same = 0;
   std::vector<Survey> surveys;
+  const std::map<ClusterNames, const FleetProgram*> removed = removed_programs(arguments, old, now);
   for (const FleetProgram& program : now.fleet.programs) {
     const FleetProgram* before = program_of(old, program.name);
     surveys.push_back(survey(arguments_of(arguments, old, nullptr, now, program)));
@@ -127,7 +152,13 @@ int review_fleet(const Arguments& arguments, const Review& review) {
       ++same;
       continue;
     }
-    const std::string title = "== " + program.name + (arguments.has("old") && before == nullptr ? " (new)" : "") + "\n";
+    std::string title = "== " + program.name;
+    if (arguments.has("old") && before == nullptr) {
+      const auto renamed = removed.find(cluster_names(surveys.back()));
+      if (renamed != removed.end()) before = renamed->second;
+      title += before == nullptr ? " (new)" : " (new, compared with " + before->name + ")";
+    }
+    title += "\n";
     if (const Failure failure = write_all(review.descriptor, title, "<stdout>")) return io_failure(*failure);
     worst = std::max(worst, review.run(arguments_of(arguments, old, before, now, program)));
   }
