@@ -136,8 +136,10 @@ class Claims {
     const auto add_address = [&](std::string_view noun, const std::string& key, bool is_local) {
       add({ClaimKind::address, concat({"the ", noun, key}), origin, {"spec", "externalAccess"}}, key, is_local);
     };
-    for (const Address& address : parse_addresses(names::external_name(service.metadata.annotations)))
+    for (const Address& address : parse_addresses(names::external_name(service.metadata.annotations))) {
       add_address("external hostname ", address.host, false);
+      add_address("external hostname ", lower_case(address.host), false);
+    }
     for (const kube::ServicePort& port : service.ports) {
       if (!service.load_balancer_ip.empty())
         add_address("load balancer address ", concat({service.load_balancer_ip, ":", std::to_string(port.port)}), false);

@@ -18,7 +18,11 @@ std::string_view without_scheme(std::string_view uri) {
 std::string normal_directory(std::string_view path) {
   std::string out;
   for (const std::string_view part : split(path, '/')) {
-    if (!part.empty() && part != ".") out.append("/").append(part);
+    if (part == ".." && !out.empty()) {
+      out.erase(out.rfind('/'));
+    } else if (!part.empty() && part != ".") {
+      out.append("/").append(part);
+    }
   }
   return out;
 }
@@ -30,11 +34,18 @@ std::string ecs_namespace(std::string_view uri) {
   return concat({" ", uri.substr(start, std::min(uri.find('&', start), uri.find("%26", start)) - start)});
 }
 
-// A server has the same data with and without TLS. Amazon's endpoints all lead to the same buckets.
+// Amazon's regional, FIPS and VPC endpoints all lead to the same buckets. A load balancer in that domain can lead to any server.
+bool is_amazon_s3(std::string_view host) {
+  if (!host.ends_with(".amazonaws.com") || host.find(".elb.") != std::string_view::npos) return false;
+  const bool is_vpc_endpoint = host.ends_with(".vpce.amazonaws.com") && host.find(".s3.") != std::string_view::npos;
+  return host.starts_with("s3.") || host.starts_with("s3-") || is_vpc_endpoint;
+}
+
+// A server has the same data with and without TLS.
 std::string normal_endpoint(std::string_view uri, std::string_view namespace_) {
   const Address address = uri_address(uri);
   std::string out = qualified_host(address.host, namespace_);
-  if (out.starts_with("s3.") && out.ends_with(".amazonaws.com")) return {};
+  if (is_amazon_s3(out)) return {};
   const std::int32_t port = address.port.value_or(443);
   const bool is_default_port = port == 80 || port == 443 || (port == 8020 && uri.starts_with("hdfs://"));
   if (!is_default_port) out += ":" + std::to_string(port);
@@ -97,7 +108,9 @@ std::string_view storage_endpoint(const ServerConfig& store) {
 std::string normal_export(std::string_view nfs) {
   const std::size_t path = std::min(nfs.find('/'), nfs.size());
   const std::string directory = normal_directory(nfs.substr(path));
-  return lower_case(nfs.substr(0, path)) + (directory.empty() ? "/" : directory);
+  std::string server = lower_case(nfs.substr(0, path));
+  if (server.ends_with(".:")) server.erase(server.size() - 2, 1);
+  return server + (directory.empty() ? "/" : directory);
 }
 
 std::string normal_location(const Setting& setting, std::string_view namespace_) {

@@ -3,7 +3,7 @@ import json
 import re
 
 import pytest
-from features import FEATURES, PRAVEGA, S3, as_text, options, resources
+from features import FEATURES, PRAVEGA, S3, as_text, external, options, resources
 
 STORAGE = f"{PRAVEGA} longtermStorage"
 MOVE = "{segmentStore+: {configMap+: {data+: {JAVA_OPTS: std.strReplace(super.JAVA_OPTS, 'bucket=events', 'bucket=other')}}}}"
@@ -36,7 +36,9 @@ SHARED = {
     "custom storage": (s3(), CUSTOM),
     "option": (s3(), s3(prefix="own") | options({"s3.prefix": "pv"})),
     "endpoint": (s3(endpoint="http://minio:9000"), s3(endpoint="http://minio.dev.svc.cluster.local:9000/")),
-    "export": (nfs("/streams"), nfs("/streams/")),
+    "vpc endpoint": (s3(), s3(endpoint="https://bucket.vpce-1a2b.s3.eu-west-1.vpce.amazonaws.com")),
+    "export": (nfs("/streams"), nfs("/other/../streams/")),
+    "domain": tuple(external(type="LoadBalancer", domainName=name) for name in ("streams.example.com", "Streams.example.com")),
     "hdfs root": (hdfs("hdfs://nn.example.com:8020", "/pv"), hdfs("hdfs://nn.example.com:8020/", "/pv/")),
     "members": (zookeeper("common-client.shared:2181"), zookeeper("common-0.common-headless.shared:2181,common-1.common-headless.shared:2181")),
     "overlapping lists": (zookeeper("a.example.com:2181,b.example.com:2181"), zookeeper("b.example.com:2181,c.example.com:2181")),
@@ -45,6 +47,7 @@ SEPARATE = {
     "generated volumes": ({}, {}),
     "prefixes": (s3(prefix="dev"), s3(prefix="prod")),
     "option overrides": (s3(), s3() | options({"s3.prefix": "prod"})),
+    "load balancer at Amazon": (s3(), s3(endpoint="https://s3-proxy-1.eu-west-1.elb.amazonaws.com")),
     "server in each namespace": (s3(endpoint="http://minio:9000"),) * 2,
     "members in each namespace": (zookeeper("zk-0.zk-headless:2181,zk-1.zk-headless:2181"),) * 2,
 }
@@ -120,3 +123,12 @@ def test_change_in_an_imported_overlay_is_compared(workspace, command, exit_code
         assert (result.returncode, re.findall(r"\[(PVG\d+)\]", result.stdout + result.stderr)) == (exit_code, ["PVG1907"])
     workspace.write("after/a/old.yaml", (workspace.directory / "before/a/cluster.yaml").read_text())
     assert "warning[PVG1909]" in workspace.run(command, "--old=after/a/old.yaml", "after/a/cluster.yaml").stderr
+
+
+@pytest.mark.parametrize(("command", "exit_code"), [("validate", 3), ("diff", 1), ("plan", 1)])
+def test_renamed_deployment_is_compared(workspace, command, exit_code):
+    workspace.deployment("before/a.yaml", s3())
+    workspace.deployment("after/b.yaml", s3(bucket="other"))
+    workspace.deployment("after/c.yaml", in_namespace("c") | s3(bucket="third"))
+    result = workspace.run(command, "--fleet=after", "--old=before")
+    assert (result.returncode, re.findall(r"\[(PVG\d+)\]", result.stdout + result.stderr)) == (exit_code, ["PVG1907"])
