@@ -18,7 +18,10 @@ namespace {
 BundleObject helm_test(const Value& job) {
   const Value& pod = at(job, {"spec", "template"});
   Value metadata = at(job, "metadata");
-  Value annotations = at(pod, {"metadata", "annotations"}).is_map() ? at(pod, {"metadata", "annotations"}) : Value(Value::Map());
+  Value annotations{Value::Map()};
+  for (const Value* owner : {&job, &pod}) {
+    for (const Member& one : members(at(*owner, {"metadata", "annotations"}))) annotations.set(one.key, one.value);
+  }
   annotations.set("helm.sh/hook", "test");
   annotations.set("helm.sh/hook-delete-policy", "before-hook-creation");
   metadata.set("annotations", std::move(annotations));

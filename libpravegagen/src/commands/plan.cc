@@ -189,10 +189,10 @@ void note_small_claims(const std::vector<ComparedObject>& rendered, const LiveSt
   }
 }
 
-std::string written(const Stages& stages, std::string_view purpose, OutputFormat format) {
+std::string written(const Stages& stages, const Platform& platform, std::string_view purpose, OutputFormat format) {
   if (format == OutputFormat::text) return stages_text(stages);
   if (format == OutputFormat::script) return stages_script(stages, purpose);
-  if (format == OutputFormat::workflow) return tree_text(stages_workflow(stages), OutputFormat::yaml);
+  if (format == OutputFormat::workflow) return tree_text(stages_workflow(stages, platform), OutputFormat::yaml);
   return tree_text(stages_value(stages), format);
 }
 
@@ -403,7 +403,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
                             (!options.replace.empty() && std::ranges::any_of(options.accepted, accepts_lost_entries));
     result.output = page_of(now, {stages, plan.differences, masked_diagnostics(sources, result.diagnostics), sources, loses_data});
   } else if (format == OutputFormat::text || is_executed(format)) {
-    result.output = written(stages, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
+    result.output = written(stages, now.platform, "Updates the clusters to match the rendered manifests, one stage at a time.", format);
   } else {
     result.output = format == OutputFormat::json ? plan_json(plan, options) : tree_text(plan_value(plan), format);
   }
@@ -437,7 +437,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   result.unmasked = unmasked_manifests(stages, format);
-  result.output = written(stages, "Tears down the clusters, one stage at a time.", format);
+  result.output = written(stages, run.platform, "Tears down the clusters, one stage at a time.", format);
   return result;
 }
 

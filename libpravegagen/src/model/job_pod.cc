@@ -140,18 +140,22 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   return Value::map({{"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
 }
 
-void add_shared_settings(const Platform& platform, JobRole role, Value& job) {
+void add_common_metadata(const Platform& platform, Value& object) {
   // Selectors and the ownership rule would treat a Job with these labels as a server, or as a rendered object.
   const auto is_reserved = [](std::string_view key) {
     return key == "app.kubernetes.io/name" || std::ranges::count(kSelectorLabels, key) > 0;
   };
   const auto offer = [&](std::string_view kind, std::string_view key, const std::string& value) {
-    if (at(job, {"metadata", kind, key}).is_null()) object_at(object_at(job, "metadata"), kind).set(key, value);
+    if (at(object, {"metadata", kind, key}).is_null()) object_at(object_at(object, "metadata"), kind).set(key, value);
   };
   for (const auto& [key, value] : platform.common_labels) {
     if (!is_reserved(key)) offer("labels", key, value);
   }
   for (const auto& [key, value] : platform.common_annotations) offer("annotations", key, value);
+}
+
+void add_shared_settings(const Platform& platform, JobRole role, Value& job) {
+  add_common_metadata(platform, job);
   if (!platform.job_metadata.is_null()) add_job_metadata(platform.job_metadata, role, object_at(object_at(job, "spec"), "template"));
 }
 

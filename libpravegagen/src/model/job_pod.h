@@ -21,7 +21,9 @@ enum class JobRole : std::uint8_t {
 // Adds Platform::job_metadata to the result of job_pod.
 void add_job_metadata(const Value& metadata, JobRole role, Value& job_template);
 
-// Gives a Job that is not rendered the common labels and annotations, and the settings for the pods of Jobs.
+// Gives an object that is not rendered the common labels and annotations.
+void add_common_metadata(const Platform& platform, Value& object);
+// Gives such a Job also the settings for the pods of Jobs.
 void add_shared_settings(const Platform& platform, JobRole role, Value& job);
 
 }  // namespace pvg

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "model/job_pod.h"
 #include "printers/stage_script.h"
 
 namespace pvg {
@@ -25,7 +26,7 @@ Value stage_template(const std::string& name, const Stage& stage, const Stages& 
 
 }  // namespace
 
-Value stages_workflow(const Stages& stages) {
+Value stages_workflow(const Stages& stages, const Platform& platform) {
   Value::List steps;
   Value::List templates;
   templates.push_back(Value::map({{"name", "let-it-go-on"}, {"suspend", Value(Value::Map())}}));
@@ -40,12 +41,17 @@ Value stages_workflow(const Stages& stages) {
   templates.push_back(Value::map({{"name", "stages"}, {"steps", Value(std::move(steps))}}));
   const Value image =
       Value::map({{"name", "image"}, {"description", "Container image that runs the stages. It must include bash and kubectl."}});
-  return Value::map({{"apiVersion", "argoproj.io/v1alpha1"},
-                     {"kind", "Workflow"},
-                     {"metadata", Value::map({{"generateName", "pravegagen-"}})},
-                     {"spec", Value::map({{"entrypoint", "stages"},
-                                          {"arguments", Value::map({{"parameters", Value::list({image})}})},
-                                          {"templates", Value(std::move(templates))}})}});
+  Value spec = Value::map({{"entrypoint", "stages"}, {"arguments", Value::map({{"parameters", Value::list({image})}})}});
+  Value workflow =
+      Value::map({{"apiVersion", "argoproj.io/v1alpha1"}, {"kind", "Workflow"}, {"metadata", Value::map({{"generateName", "pravegagen-"}})}});
+  add_common_metadata(platform, workflow);
+  if (const Value& labels = at(workflow, {"metadata", "labels"}); !labels.empty()) spec.set("podMetadata", Value::map({{"labels", labels}}));
+  Value::List secrets;
+  for (const std::string& name : platform.pull_secrets) secrets.push_back(Value::map({{"name", name}}));
+  if (!secrets.empty()) spec.set("imagePullSecrets", Value(std::move(secrets)));
+  spec.set("templates", Value(std::move(templates)));
+  workflow.set("spec", std::move(spec));
+  return workflow;
 }
 
 }  // namespace pvg

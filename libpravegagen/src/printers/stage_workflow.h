@@ -2,10 +2,11 @@
 // cluster it waits until somebody lets it go on. The commands are those of the script (stage_script.h).
 #pragma once
 
+#include "model/platform.h"
 #include "operations/stages.h"
 
 namespace pvg {
 
-[[nodiscard]] Value stages_workflow(const Stages& stages);
+[[nodiscard]] Value stages_workflow(const Stages& stages, const Platform& platform);
 
 }  // namespace pvg
