@@ -205,8 +205,7 @@ constexpr DeltaRow kRows[] = {
      "runs AutoRecovery in its own Deployment, and not at all for a single bookie",
      "inside the bookies, it stops all of them when ZooKeeper has no quorum or one ledger is damaged", kProcesses, "0.1"},
     {"D49", "ConfigMap", "data/ZK_RETRY_SLEEP_MS",
-     "makes controllers and segment stores retry a ZooKeeper request after at most 10 seconds, and controllers check their health every "
-     "second",
+     "limits the pause between a Pravega server's ZooKeeper retries to 10 seconds, and refreshes the controllers' health every second",
      "by default, they can pause for 155 seconds after the quorum returns, and a controller reports its readiness up to 10 seconds late",
      kProcesses, "0.1"},
 };
