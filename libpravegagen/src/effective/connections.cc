@@ -26,6 +26,7 @@ class ConnectionList {
       if (ledgers != nullptr && ledgers->value != server_.ensemble.written.value) add_ensemble(ensemble_at(*ledgers, own_namespace_));
       add(Purpose::peer, uri_address(server_.text("autoScale.controller.connect.uri")));
       add_storage();
+      if (server_.external_access) add(Purpose::api_server, {"", kHttpsPort});
     }
     if (server_.product == Product::pravega) {
       add_pravega_metrics();
@@ -94,7 +95,7 @@ class ConnectionList {
       const Setting* host = server_.property(host_option);
       if (host != nullptr) add(Purpose::proxy, {host->value, parse_port(server_.system_property(port_option)).value_or(usual_port)});
     }
-    for (const std::string_view name : {"HTTP_PROXY", "HTTPS_PROXY"}) {
+    for (const std::string_view name : {"HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"}) {
       const Setting* uri = server_.variable(name);
       if (uri != nullptr && !uri->value.empty()) add_uri(Purpose::proxy, *uri);
     }

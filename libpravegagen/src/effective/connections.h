@@ -10,7 +10,7 @@
 
 namespace pvg::effective {
 
-enum class Purpose : std::uint8_t { dns, zookeeper, awaited_server, peer, storage, metrics, proxy };
+enum class Purpose : std::uint8_t { dns, zookeeper, awaited_server, peer, storage, metrics, proxy, api_server };
 
 struct Connection {
   Purpose purpose = Purpose::peer;

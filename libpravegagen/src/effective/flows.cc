@@ -89,7 +89,9 @@ class FlowFinder {
     if (service != nullptr && !targets_.contains(service)) targets_[service] = pods_.selected_by(tree_of(*service));
     if (service == nullptr || targets_[service].empty()) return out_.push_back({&from, std::move(connection)});
     const Node* to = targets_[service].front();
-    const std::int32_t port = pod_port(std::get<kube::Service>(service->object), connection.port, *to);
+    std::int32_t port = pod_port(std::get<kube::Service>(service->object), connection.port, *to);
+    const bool is_redirected = !service->overlaid.is_null() && port != connection.port;
+    if (is_redirected && !declares_port(*to, port)) port = 0;
     if (port != 0) connection.port = port;
     add_inner({&from, std::move(connection), service, port == 0 ? nullptr : to});
   }
@@ -106,6 +108,17 @@ class FlowFinder {
 
   // Returns zero if no container has a port of this name.
   static std::int32_t container_port(const Node& workload, std::string_view name) {
+    for (const Value* port : container_ports(workload)) {
+      if (port->text_at("name") == name) return port_or_zero(at(*port, "containerPort"));
+    }
+    return 0;
+  }
+
+  static bool declares_port(const Node& workload, std::int32_t number) {
+    return std::ranges::any_of(container_ports(workload), [&](const Value* port) { return port_or_zero(at(*port, "containerPort")) == number; });
+  }
+
+  static std::vector<const Value*> container_ports(const Node& workload) {
     const kube::PodTemplate* pod = pod_template_of(workload);
     const Value& written = pod != nullptr ? pod->merged : at(workload.overlaid, {"spec", "template"});
     std::vector<const Value*> lists;
@@ -116,12 +129,11 @@ class FlowFinder {
         lists.push_back(container != nullptr ? &container->ports : &at(std::get<Value>(item), "ports"));
       }
     }
+    std::vector<const Value*> out;
     for (const Value* ports : lists) {
-      for (const Value& port : items(*ports)) {
-        if (port.text_at("name") == name) return port_or_zero(at(port, "containerPort"));
-      }
+      for (const Value& port : items(*ports)) out.push_back(&port);
     }
-    return 0;
+    return out;
   }
 
   const Graph& graph_;

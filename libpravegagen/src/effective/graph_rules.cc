@@ -22,6 +22,17 @@ std::string_view used_account(const kube::PodTemplate& pod) {
   return name.empty() ? "default" : name;
 }
 
+std::int64_t integer_or_zero(const Value& number) { return number.kind() == Kind::integer ? number.integer() : 0; }
+
+bool allows_get(const Value& role, std::string_view resource, std::string_view name) {
+  const auto lists = [](const Value& list, std::string_view item) { return std::ranges::count(items(list), Value(item)) > 0; };
+  return std::ranges::any_of(items(at(role, "rules")), [&](const Value& rule) {
+    const auto covers = [&](std::string_view key, std::string_view item) { return lists(at(rule, key), item) || lists(at(rule, key), "*"); };
+    const Value& names = at(rule, "resourceNames");
+    return covers("verbs", "get") && covers("resources", resource) && (names.empty() || lists(names, name));
+  });
+}
+
 std::string_view purpose_text(Purpose purpose) {
   switch (purpose) {
     case Purpose::dns: return "DNS";
@@ -29,6 +40,7 @@ std::string_view purpose_text(Purpose purpose) {
     case Purpose::storage: return "long-term storage";
     case Purpose::metrics: return "the metrics server";
     case Purpose::proxy: return "the proxy";
+    case Purpose::api_server: return "the Kubernetes API server";
     default: return "a server outside the input";
   }
 }
@@ -40,7 +52,10 @@ class GraphRules {
 
   void check_objects() {
     for (const Node& node : graph_.nodes) {
-      if (!node.overlaid.is_null() && node.role == Role::workload) check_references(node);
+      const bool is_edited_workload = !node.overlaid.is_null() && node.role == Role::workload;
+      if (is_edited_workload) check_references(node);
+      if (is_edited_workload && node.component == Component::zookeeper) check_ensemble_size(node);
+      if (node.role == Role::autoscaler && node.component == Component::segment_store) autoscalers_.emplace(node.origin, &node);
       if (const auto* service = std::get_if<kube::Service>(&node.object)) check_selector(node, service->selector);
       if (const auto* budget = std::get_if<kube::PodDisruptionBudget>(&node.object)) check_selector(node, budget->selector);
       if (node.component == Component::segment_store && node.role == Role::external_service) exposed_.insert(node.origin);
@@ -105,6 +120,21 @@ class GraphRules {
     });
   }
 
+  // The members, their clients and the size Job all get the size of the ensemble from the custom resource.
+  void check_ensemble_size(const Node& workload) {
+    constexpr std::int64_t kDefaultSize = 3;
+    const auto* set = std::get_if<kube::StatefulSet>(&workload.object);
+    if (set == nullptr || set->metadata.name != at(workload.origin->root, "metadata").text_at("name")) return;
+    const std::int64_t written = integer_or_zero(at(workload.origin->root, {"spec", "replicas"}));
+    const std::int64_t size = written > 0 ? written : kDefaultSize;
+    const std::int64_t replicas = set->replicas.value_or(0);
+    if (replicas == 0 || replicas == size) return;
+    warn(workload, Code::broken_edge,
+         concat({"the replica count of ", node_title(workload), " is ", std::to_string(replicas),
+                 ", but its member lists are generated for an ensemble of ", std::to_string(size)}),
+         "set the count in spec.replicas of the ZookeeperCluster");
+  }
+
   // A pod template can replace a label that the workload's own selector lacks. broken_edges() reports the same mistake in an overlay.
   void check_selector(const Node& node, const TextMap& selector) {
     if (!node.overlaid.is_null() || node.role == Role::external_service || mode_ != Mode::hardened) return;
@@ -126,14 +156,19 @@ class GraphRules {
     if (set == nullptr || (set->pod.merged.is_null() && !has_overlays)) return;
     const std::shared_ptr<const RenderedServer> server = servers_.read(workload);
     if (!server || !server->config.external_access) return;
-    const std::int64_t count = std::min<std::int64_t>(set->replicas.value_or(1), limits::kReplicas);
+    const Node* autoscaler = autoscalers_.contains(workload.origin) ? autoscalers_.at(workload.origin) : nullptr;
+    const std::int64_t most = autoscaler == nullptr ? 0 : integer_or_zero(at(tree_of(*autoscaler), {"spec", "maxReplicas"}));
+    const std::int64_t count = std::min(std::max<std::int64_t>(set->replicas.value_or(1), most), limits::kReplicas);
+    const bool is_edited = !workload.overlaid.is_null() || (autoscaler != nullptr && !autoscaler->overlaid.is_null());
+    const std::string_view field =
+        autoscaler == nullptr ? "spec.pravega.segmentStoreReplicas" : "spec.autoscaling.segmentStore.max of the RenderConfig";
     std::string pod;
     for (std::int32_t ordinal = 0; ordinal < count; ++ordinal) {
       pod = names::pod(set->metadata.name, ordinal);
-      if (workload.overlaid.is_null() || named("Service", pod).contains(set->metadata.namespace_)) continue;
+      if (!is_edited || named("Service", pod).contains(set->metadata.namespace_)) continue;
       return warn(workload, Code::broken_edge,
                   concat({"the segment store ", pod, " has no external Service, so it has no address to publish"}),
-                  "set the count in spec.pravega.segmentStoreReplicas, which also generates the Services and their RBAC permissions");
+                  concat({"set the count in ", field, ", which also generates the Services and their RBAC permissions"}));
     }
     if (mode_ == Mode::hardened && count > 0) check_permissions(workload, *set, pod);
   }
@@ -151,24 +186,33 @@ class GraphRules {
     };
     const std::string_view cluster = at(workload.origin->root, "metadata").text_at("name");
     const std::string name = names::segment_store_account(cluster);
-    for (const Node* binding : {find("RoleBinding", name, set.metadata.namespace_),
-                                find("ClusterRoleBinding", names::segment_store_cluster_role(set.metadata.namespace_, cluster), "")}) {
+    const Node* local = generated(workload, "RoleBinding", name);
+    if (local != nullptr && kube::metadata(local->object).namespace_ != set.metadata.namespace_) {
+      warn(*local, Code::missing_permission, concat({node_title(*local), " is in another namespace", kEffect}),
+           "set metadata.namespace of the custom resource, so that all of its objects move together");
+    }
+    const std::string cluster_role = names::segment_store_cluster_role(set.metadata.namespace_, cluster);
+    for (const Node* binding : {local, generated(workload, "ClusterRoleBinding", cluster_role)}) {
       if (binding == nullptr || std::ranges::any_of(items(at(tree_of(*binding), "subjects")), is_used)) continue;
       warn(*binding, Code::missing_permission, concat({node_title(*binding), " does not name ServiceAccount ", quoted(account), kEffect}),
            "add that ServiceAccount to the subjects, or set it in spec.pravega.segmentStoreServiceAccountName");
     }
-    const Node* role = find("Role", name, set.metadata.namespace_);
-    const auto* generated = role == nullptr ? nullptr : std::get_if<kube::Role>(&role->object);
-    if (generated != nullptr && std::ranges::count(generated->rules.front().resource_names, last_pod) == 0) {
-      warn(workload, Code::missing_permission,
-           concat({node_title(*role), " does not list ", last_pod, ", so that pod cannot read its external address"}),
-           "set the count in spec.pravega.segmentStoreReplicas");
+    for (const auto& [role, resource] :
+         {std::pair(generated(workload, "Role", name), "services"), {generated(workload, "ClusterRole", cluster_role), "nodes"}}) {
+      if (role == nullptr || allows_get(tree_of(*role), resource, last_pod)) continue;
+      warn(role->overlaid.is_null() ? workload : *role, Code::missing_permission,
+           concat({node_title(*role), " does not let ", last_pod, " get ", resource, ", so that pod cannot read its external address"}),
+           role->overlaid.is_null() ? "set the count in spec.pravega.segmentStoreReplicas" : "keep the generated rules in the overlay");
     }
   }
 
-  const Node* find(std::string_view kind, std::string_view name, std::string_view namespace_) {
+  // Returns the object of the workload's custom resource, in any namespace.
+  const Node* generated(const Node& workload, std::string_view kind, std::string_view name) {
     const auto& found = named(kind, name);
-    return found.contains(namespace_) ? found.at(namespace_) : nullptr;
+    const auto here = found.find(kube::metadata(workload.object).namespace_);
+    if (here != found.end()) return here->second;
+    const auto moved = std::ranges::find(found, workload.origin, [](const auto& entry) { return entry.second->origin; });
+    return moved == found.end() ? nullptr : moved->second;
   }
 
   const Graph& graph_;
@@ -176,6 +220,7 @@ class GraphRules {
   Mode mode_;
   Diagnostics& diagnostics_;
   std::set<const Document*> exposed_;
+  std::map<const Document*, const Node*> autoscalers_;  // Those of the segment stores.
   std::map<std::string, std::map<std::string_view, const Node*>> by_name_;
 };
 

@@ -46,6 +46,7 @@ class FlowEnd {
   // The addresses of hosts and the labels of namespaces are not known. A user's rule about them is trusted, and a generated one is not.
   [[nodiscard]] bool is_allowed_by(const Node& policy) const {
     const bool is_trusted = !policy.overlaid.is_null();
+    if (connection_.purpose == Purpose::api_server && !is_trusted) return true;  // The RenderConfig has the address for that rule.
     return std::ranges::any_of(items(at(policy_spec(policy), rules_key())), [&](const Value& rule) {
       const Value::List& ports = items(at(rule, "ports"));
       if (!ports.empty() && std::ranges::none_of(ports, [&](const Value& port) { return has_port(port, is_trusted); })) return false;
@@ -79,7 +80,9 @@ class FlowEnd {
     if (first.kind() != Kind::integer || connection_.port == 0) return first.is_null() || is_trusted;
     const Value& last = at(port, "endPort").kind() == Kind::integer ? at(port, "endPort") : first;
     const bool is_openshift_dns = connection_.purpose == Purpose::dns && first.integer() == kOpenshiftDnsPort;
-    return is_openshift_dns || (first.integer() <= connection_.port && connection_.port <= last.integer());
+    // A policy sees the port behind the Service `kubernetes`, which is usually 443, 6443 or 8443.
+    const bool is_api_server = connection_.purpose == Purpose::api_server && first.integer() % 1000 == connection_.port;
+    return is_openshift_dns || is_api_server || (first.integer() <= connection_.port && connection_.port <= last.integer());
   }
 
   [[nodiscard]] bool has_namespace(const Value& selector, const std::string& name, bool is_trusted) const {

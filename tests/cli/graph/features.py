@@ -61,7 +61,7 @@ FEATURES = {
     "owner": {"config spec owner": {"apiVersion": "example.com/v1", "kind": "App", "name": "app", "uid": "0b0e8c3e-6f0b-4a52-9d5e-111111111111"}},
     "read-only-root": {"config spec readOnlyRootFilesystem": True},
     "nfs": {f"{PRAVEGA} longtermStorage": {"filesystem": {"nfs": {"server": "nfs.example.com", "path": "/streams"}}}},
-    "s3-endpoint": {f"{PRAVEGA} longtermStorage": {"s3": {**S3, "endpoint": "https://s3.corp.internal:8443"}}},
+    "s3-endpoint": {f"{PRAVEGA} longtermStorage": {"s3": {**S3, "endpoint": "https://objects.corp.internal:8443"}}},
     "s3-in-jvm-options": {f"{PRAVEGA} longtermStorage": {"s3": S3}, f"{PRAVEGA} segmentStoreJVMOptions": [
         "-Ds3.connect.config.uri=http://minio.minio:9000", "-Ds3.connect.config.uri.override=true"]},
     "proxy-in-variable": {f"{PRAVEGA} segmentStoreContainerEnv": [

@@ -2,6 +2,7 @@
 import json
 
 import pytest
+import yaml
 from features import BASE, FEATURES, PRAVEGA, as_text, documents, resources
 from graph_checker import Checker
 
@@ -48,17 +49,29 @@ def test_budget_from_a_field(workspace, mode, evictions, paths):
     (patch("segmentStore.statefulSet.spec", "replicas: 2"), None),
     (patch("segmentStore.statefulSet.spec.template.spec", "automountServiceAccountToken: false"), "PVG1505"),
     (patch("segmentStore.roleBinding", "subjects: [super.subjects[0] {name: 'other'}]"), "PVG1505"),
+    (patch("segmentStore.roleBinding.metadata", "namespace: 'other'"), "PVG1505"),
+    (patch("segmentStore.role", "rules: [rule {verbs: ['list']} for rule in super.rules]"), "PVG1505"),
+    (patch("segmentStore.role", "rules: [{apiGroups: [''], resources: ['*'], verbs: ['get']}]"), None),
+    (patch("zookeeper.statefulSet.spec", "replicas: 5"), "PVG1814"),
+    (patch("controller.service.spec", "ports: [port {targetPort: 1234} for port in super.ports]"), "PVG1814"),
+    (patch("segmentStore.networkPolicy.spec", "egress: super.egress[:std.length(super.egress) - 1]"), "PVG1815"),
     (patch("controller.deployment.metadata", "namespace: 'other'"), "PVG1814"),
     (patch("controller.service.spec", "ports: [port {port+: 1} for port in super.ports]"), "PVG1814"),
     (patch("segmentStore.networkPolicy.spec", f"egress: [{DNS}]"), "PVG1815"),
     (patch("bookie.networkPolicy.spec", "egress: super.egress[1:]"), "PVG1815"),
     (patch("zookeeper.networkPolicy.spec", "ingress: super.ingress[:1]"), "PVG1815"),
-    (patch("segmentStore.networkPolicy.spec", f"egress: [{DNS}, {{to: [{{podSelector: {{}}}}]}}]"), None),
+    (patch("segmentStore.networkPolicy.spec", f"egress: [{DNS}, {{to: [{{podSelector: {{}}}}]}}, {{ports: [{{port: 6443}}]}}]"), None),
     (patch("segmentStore.networkPolicy.metadata.labels", "team: 'data'"), None),
     (patch("bookie", "networkPolicy: null"), None),
     (patch("autoRecovery.deployment.spec.template.spec", "containers: [super.containers[0] {resources: {limits: {memory: '64Mi'}}}]"), "PVG1501")])
 def test_overlay_that_breaks_a_relation(workspace, overlay, code):
     assert workspace.codes(*overlaid(workspace, EXPOSED, overlay)) - workspace.codes("a.yaml") == warnings(code)
+
+
+@pytest.mark.parametrize(("most", "code"), [(3, None), (5, "PVG1814")])
+def test_autoscaler_from_an_overlay_needs_services(workspace, most, code):
+    words = overlaid(workspace, EXPOSED | FEATURES["autoscalers"], patch("segmentStore.autoscaler.spec", f"maxReplicas: {most}"))
+    assert workspace.codes(*words) - workspace.codes("a.yaml") == warnings(code)
 
 
 @pytest.mark.parametrize(("rule", "code"), [("{to: [{ipBlock: {cidr: '192.0.2.0/24'}}], ports: [{port: 8000, endPort: 9000}]}", None),
@@ -130,6 +143,17 @@ def test_every_job_has_the_common_metadata(workspace, command, settings):
     workspace.deployment("old.yaml", {"bk spec replicas": 5})
     jobs = list(jobs_in(workspace.json(*command.split(), workspace.deployment("a.yaml", settings))))
     assert {(job["metadata"]["labels"].get("owner"), job["metadata"]["annotations"].get("owner")) for job in jobs} == {("data", "data")}
+
+
+def test_workflow_and_helm_test_have_the_shared_settings(workspace):
+    file = workspace.deployment("a.yaml", {"config spec commonLabels owner": "data", "config spec commonAnnotations owner": "data",
+                                           "config spec images pullSecrets": ["key"]})
+    workflow = yaml.safe_load(workspace.run("plan", "-o", "workflow", file).stdout)
+    workspace.run("render", "-o", "chart=chart", file)
+    for one in (workflow, yaml.safe_load((workspace.directory / "chart/templates/tests/stream.yaml").read_text())):
+        assert one["metadata"]["labels"]["owner"] == one["metadata"]["annotations"]["owner"] == "data"
+        assert one["spec"]["imagePullSecrets"] == [{"name": "key"}]
+    assert workflow["spec"]["podMetadata"] == {"labels": {"owner": "data"}}
 
 
 def test_plugins_render_alike(workspace):
