@@ -5,9 +5,8 @@ lookup() { if command -v getent >/dev/null; then getent hosts "$1"; else nslooku
 rack() {
     for name in "$@"; do
         pod=${name%%.*}
-        case ${pod%-*} in
-__RACKS__) ;;
-        esac
+        statefulset=${pod%-*}
+        case $statefulset in *-bookie-?*) echo "/${statefulset#*-bookie-}"; return ;; esac
     done
     return 1
 }

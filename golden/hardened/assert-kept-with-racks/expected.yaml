@@ -297,11 +297,8 @@ data:
     rack() {
         for name in "$@"; do
             pod=${name%%.*}
-            case ${pod%-*} in
-            bk-bookie-a) echo /a; return ;;
-            bk-bookie-b) echo /b; return ;;
-            bk-bookie-c) echo /c; return ;;
-            esac
+            statefulset=${pod%-*}
+            case $statefulset in *-bookie-?*) echo "/${statefulset#*-bookie-}"; return ;; esac
         done
         return 1
     }

@@ -187,13 +187,10 @@ std::string write_argument_file(const std::vector<SecretProperty>& properties, s
   return out;
 }
 
-std::string topology(const std::vector<std::pair<std::string, std::string>>& racks) {
-  constexpr std::string_view kScript =
+std::string topology() {
+  return
 #include "shell/rack-topology.sh.inc"
       ;
-  std::string cases;
-  for (const auto& [set, zone] : racks) cases += "        " + quoted(set) + ") echo " + quoted("/" + zone) + "; return ;;\n";
-  return shell_script(kScript, {{"__RACKS__) ;;\n", cases}});
 }
 
 }  // namespace pvg::scripts

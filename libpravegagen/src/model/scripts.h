@@ -68,9 +68,8 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // quoted so that blanks, quotes and line breaks of a secret survive.
 [[nodiscard]] std::string write_argument_file(const std::vector<SecretProperty>& properties, std::string_view file);
 
-// For each argument, a bookie's address or name, one line: the rack of the StatefulSet that its pod is of. BookKeeper asks with
-// addresses, which the cluster's DNS knows the pods of. A rack has one level, as the one BookKeeper puts unknown hosts in has: its
-// topology takes no others beside that.
-[[nodiscard]] std::string topology(const std::vector<std::pair<std::string, std::string>>& racks);
+// The script prints the rack of each argument, which is a bookie's address or name. A rack has one level, like BookKeeper's default rack.
+// The zone comes from the pod's name and not from a list, because a running pod sees a changed ConfigMap only after a minute or more.
+[[nodiscard]] std::string topology();
 
 }  // namespace pvg::scripts

@@ -123,10 +123,6 @@ class RolloutPlanner {
       }
       const ComparedObject& after = *state_.after.find(difference.object);
       Change change{&difference, before, &after};
-      if (before != nullptr && after.node->role == Role::topology && after.node->component == Component::segment_store) {
-        update_rack_script(after);
-        continue;
-      }
       Group& group = group_of(*after.node);
       if (before != nullptr && is_workload(after) && changes_configuration(group, difference)) {
         change.clients = client_effect(*before, state_.before, after, state_.after, state_.live);
@@ -147,14 +143,6 @@ class RolloutPlanner {
     for (Group& group : groups_) {
       std::ranges::stable_partition(group.workloads, [&](const Change& change) { return state_.live.has_down_pod(*change.after); });
     }
-  }
-
-  // A segment store looks up the zone of a bookie when it registers, so its copy of the script changes before a new zone starts.
-  void update_rack_script(const ComparedObject& script) {
-    Stage& stage = state_.out.stages.emplace_back();
-    stage.title = "Update the bookies' zones in " + title_of(script);
-    stage.component = component_text(Component::segment_store);
-    stage.actions.push_back(steps::change(script, script.tree));
   }
 
   void find_peers() {

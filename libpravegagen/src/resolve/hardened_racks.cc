@@ -29,13 +29,9 @@ std::string fewest_racks(const BookkeeperResource& resource) { return std::to_st
 bool is_rack_aware(const BookkeeperResource& resource) { return !zones_of(resource).empty(); }
 
 ConfigModel topology_config(const BookkeeperResource& resource, const Platform& platform) {
-  std::vector<std::pair<std::string, std::string>> racks;
-  for (const std::string& zone : zones_of(resource)) {
-    racks.emplace_back(names::bookie_zone(resource.name, zone), zone);
-  }
   return {names::bookie_topology(resource.name),
           instance_labels(App::bookkeeper, "bookie", resource.name, platform),
-          {{std::string(kFile), scripts::topology(racks)}}};
+          {{std::string(kFile), scripts::topology()}}};
 }
 
 FilesModel topology_files(const BookkeeperResource& resource) {

@@ -110,11 +110,12 @@ def test_each_workload_has_edges_to_its_servers(workspace):
     assert "streams/pv-pravega-segmentstore-headless" in targets("Deployment/streams/pv-pravega-controller")
 
 
-def test_segment_stores_know_a_zone_before_its_bookies_start(workspace):
+def test_new_zone_changes_no_rack_script(workspace):
+    """A running server would see the new script only after the new bookies have registered, and would never write to them."""
     settings = {"bk spec replicas": 6, "bk spec rackAwareness zones": ["a", "b"], **FEATURES["three-namespaces"]}
-    plan = workspace.json("plan", "--old", workspace.deployment("old.yaml", settings),
-                          workspace.deployment("a.yaml", settings | {"bk spec replicas": 9, "bk spec rackAwareness zones": ["a", "b", "c"]}))
-    assert [action["object"]["name"] for action in plan["stages"][0]["actions"]] == ["pv-pravega-topology"]
+    result = workspace.run("diff", "--old", workspace.deployment("old.yaml", settings),
+                           workspace.deployment("a.yaml", settings | {"bk spec replicas": 9, "bk spec rackAwareness zones": ["a", "b", "c"]}))
+    assert result.stdout == "+ StatefulSet/bk-bookie-c in storage\n"
 
 
 @pytest.mark.parametrize(("feature", "left"), [

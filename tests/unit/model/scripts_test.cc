@@ -37,7 +37,7 @@ getent() {
     esac
 }
 )";
-  return run(std::string(kResolver) + "set -- " + hosts + "\n" + topology({{"bk-bookie-a", "a"}, {"bk-bookie-a-1", "a-1"}}));
+  return run(std::string(kResolver) + "set -- " + hosts + "\n" + topology());
 }
 
 TEST(Topology, places_bookies_by_address_and_by_name) {
@@ -46,9 +46,13 @@ TEST(Topology, places_bookies_by_address_and_by_name) {
   EXPECT_EQ(ran.status, 0);
 }
 
+TEST(Topology, places_the_bookies_of_any_zone_and_cluster) {
+  EXPECT_EQ(racks_of("bk-bookie-new-0 other-bookie-a-2 bookie-bookie-a-0").output, "/new\n/a\n/a\n");
+}
+
 // BookKeeper would keep a made-up rack until its JVM ends.
 TEST(Topology, fails_for_whom_it_cannot_place) {
-  for (const std::string host : {"10.0.0.8", "10.0.0.9", "10.0.0.10", "bk-bookie-b-0"}) {
+  for (const std::string host : {"10.0.0.8", "10.0.0.9", "10.0.0.10", "bk-bookie-0", "bk-bookie-headless"}) {
     const Ran ran = racks_of(host);
     EXPECT_EQ(ran.output, host + " is not a known bookie\n");
     EXPECT_NE(ran.status, 0) << host;
