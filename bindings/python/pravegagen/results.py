@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Callable, Literal, Optional, TypedDict, Union
+from typing import Any, Callable, Literal, Optional, TypedDict
 
 from ._record import Record
 
@@ -13,7 +13,7 @@ class Options(TypedDict, total=False):
 
     #: A function that changes the rendered objects. It receives them as a map (see ``ObjectInfo.map_path``), and the overlay files that
     #: the inputs list, if there are any. It returns the modified objects, and must always give the same result.
-    overlays: Union[Callable[[Any], Any], Callable[[Any, list[dict[str, str]]], Any], None]
+    overlays: Optional[Callable[..., Any]]
     mode: Optional[str]  #: Rendering mode, hardened (default) or operator. Hardened mode applies production defaults for security and availability. Operator mode renders the objects that the upstream operators create. This option overrides the RenderConfig. Allowed values: hardened, operator.
     namespace: Optional[str]  #: Namespace for resources that do not set metadata.namespace.
     settings: Optional[Sequence[str]]  #: Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value. The value is YAML, but a string field takes a number or a boolean as typed.

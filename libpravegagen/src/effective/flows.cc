@@ -115,7 +115,8 @@ class FlowFinder {
   }
 
   static bool declares_port(const Node& workload, std::int32_t number) {
-    return std::ranges::any_of(container_ports(workload), [&](const Value* port) { return port_or_zero(at(*port, "containerPort")) == number; });
+    return std::ranges::any_of(container_ports(workload),
+                               [&](const Value* port) { return port_or_zero(at(*port, "containerPort")) == number; });
   }
 
   static std::vector<const Value*> container_ports(const Node& workload) {

@@ -27,7 +27,9 @@ std::int64_t integer_or_zero(const Value& number) { return number.kind() == Kind
 bool allows_get(const Value& role, std::string_view resource, std::string_view name) {
   const auto lists = [](const Value& list, std::string_view item) { return std::ranges::count(items(list), Value(item)) > 0; };
   return std::ranges::any_of(items(at(role, "rules")), [&](const Value& rule) {
-    const auto covers = [&](std::string_view key, std::string_view item) { return lists(at(rule, key), item) || lists(at(rule, key), "*"); };
+    const auto covers = [&](std::string_view key, std::string_view item) {
+      return lists(at(rule, key), item) || lists(at(rule, key), "*");
+    };
     const Value& names = at(rule, "resourceNames");
     return covers("verbs", "get") && covers("resources", resource) && (names.empty() || lists(names, name));
   });

@@ -42,10 +42,11 @@ Value stages_workflow(const Stages& stages, const Platform& platform) {
   const Value image =
       Value::map({{"name", "image"}, {"description", "Container image that runs the stages. It must include bash and kubectl."}});
   Value spec = Value::map({{"entrypoint", "stages"}, {"arguments", Value::map({{"parameters", Value::list({image})}})}});
-  Value workflow =
-      Value::map({{"apiVersion", "argoproj.io/v1alpha1"}, {"kind", "Workflow"}, {"metadata", Value::map({{"generateName", "pravegagen-"}})}});
+  Value workflow = Value::map(
+      {{"apiVersion", "argoproj.io/v1alpha1"}, {"kind", "Workflow"}, {"metadata", Value::map({{"generateName", "pravegagen-"}})}});
   add_common_metadata(platform, workflow);
-  if (const Value& labels = at(workflow, {"metadata", "labels"}); !labels.empty()) spec.set("podMetadata", Value::map({{"labels", labels}}));
+  if (const Value& labels = at(workflow, {"metadata", "labels"}); !labels.empty())
+    spec.set("podMetadata", Value::map({{"labels", labels}}));
   Value::List secrets;
   for (const std::string& name : platform.pull_secrets) secrets.push_back(Value::map({{"name", name}}));
   if (!secrets.empty()) spec.set("imagePullSecrets", Value(std::move(secrets)));

@@ -7,6 +7,7 @@ from features import BASE, FEATURES, PRAVEGA, as_text, documents, resources
 from graph_checker import Checker
 
 EXPOSED = BASE | FEATURES["load-balancers"]
+SMALL = {"memory": "64Mi"}
 DNS = "{ports: [{port: 53, protocol: 'UDP'}]}"
 
 
@@ -170,7 +171,7 @@ def test_plugins_render_alike(workspace):
     (FEATURES["shared-address"] | {f"{PRAVEGA} segmentStoreExternalTrafficPolicy": "Local"}, warnings("PVG1314")),
     (dict.fromkeys(("bk spec zookeeperUri", "pv spec zookeeperUri"), "zk-1.corp.example.com:2181"), set()),
     ({f"{PRAVEGA} segmentStoreContainerEnv": [{"name": "BK_ZK_URL", "value": "other.example.com:2181"}]}, warnings("PVG1711")),
-    ({"bk spec autoRecoveryPodTemplate spec containers": [{"name": "autorecovery", "resources": dict.fromkeys(("limits", "requests"), {"memory": "64Mi"})}]},
+    ({"bk spec autoRecoveryPodTemplate spec containers": [{"name": "autorecovery", "resources": {"limits": SMALL, "requests": SMALL}}]},
      warnings("PVG1501")),
     (FEATURES["load-balancers"] | {f"{PRAVEGA} segmentStoreReplicas": 10_000, f"{PRAVEGA} segmentStoreSvcAnnotations note": "x" * 60_000},
      {("error", "PVG1004")})])

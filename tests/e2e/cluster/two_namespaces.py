@@ -28,7 +28,7 @@ def check_status(owner: Owner, storage: Stack) -> None:
 
     def await_status(pattern: str) -> None:
         command = f'{owner.command("status")} && echo "exit code 0" || echo "exit code $?"\n'
-        wait_until(f"status matches {pattern}", 180, lambda: "" if re.search(pattern, text := owner.typist.types(command), re.S) else text)
+        wait_until(f"status matches {pattern}", 180, lambda: "" if re.search(pattern, text := owner.typist.types(command), re.DOTALL) else text)
 
     set_read_only("true")
     await_status(r"PravegaCluster.*writable bookies: 1, but a ledger needs 2.*exit code 5")
