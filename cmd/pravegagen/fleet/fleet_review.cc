@@ -141,6 +141,7 @@ int review_fleet(const Arguments& arguments, const Review& review) {
   std::size_t same = 0;
   std::vector<Survey> surveys;
   const std::map<ClusterNames, const FleetProgram*> removed = removed_programs(arguments, old, now);
+  std::set<const FleetProgram*> continued;
   for (const FleetProgram& program : now.fleet.programs) {
     const FleetProgram* before = program_of(old, program.name);
     surveys.push_back(survey(arguments_of(arguments, old, nullptr, now, program)));
@@ -155,7 +156,10 @@ int review_fleet(const Arguments& arguments, const Review& review) {
     std::string title = "== " + program.name;
     if (arguments.has("old") && before == nullptr) {
       const auto renamed = removed.find(cluster_names(surveys.back()));
-      if (renamed != removed.end()) before = renamed->second;
+      if (renamed != removed.end()) {
+        before = renamed->second;
+        continued.insert(before);
+      }
       title += before == nullptr ? " (new)" : " (new, compared with " + before->name + ")";
     }
     title += "\n";
@@ -168,8 +172,11 @@ int review_fleet(const Arguments& arguments, const Review& review) {
   if (arguments.has("old")) summary += ", " + std::to_string(same) + " unchanged";
   for (const FleetProgram& program : old.fleet.programs) {
     if (program_of(now, program.name) != nullptr) continue;
-    summary += "\n  removed: " + program.name +
-               " (its clusters either keep running or are pruned, which can delete their data; uninstall them with 'pravegagen teardown')";
+    summary += "\n  removed: " + program.name;
+    summary +=
+        continued.contains(&program)
+            ? " (a new deployment has the same clusters; make sure that your GitOps tool does not prune them)"
+            : " (its clusters either keep running or are pruned, which can delete their data; uninstall them with 'pravegagen teardown')";
     worst = std::max<int>(worst, review.gone);
   }
   print_note(summary);

@@ -132,3 +132,4 @@ def test_renamed_deployment_is_compared(workspace, command, exit_code):
     workspace.deployment("after/c.yaml", in_namespace("c") | s3(bucket="third"))
     result = workspace.run(command, "--fleet=after", "--old=before")
     assert (result.returncode, re.findall(r"\[(PVG\d+)\]", result.stdout + result.stderr)) == (exit_code, ["PVG1907"])
+    assert "removed: a (a new deployment has the same clusters" in result.stderr
