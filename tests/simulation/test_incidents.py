@@ -116,6 +116,15 @@ class Incidents(ScenarioCase):
         self.cluster.settle()
         self.assertIn("pravega-tier2", self.cluster.uids(PVC))
 
+    def test_restart_follows_the_removal_of_a_bookie_with_a_deleted_claim(self):
+        """The bookie has returned while another executor was deleting its PVCs."""
+        self.start(HARDENED, scale(BK, 4) + restart("bookie"))
+        self.cluster.patch(PVC, "ledger-bk-bookie-4", {"metadata": {"annotations": {"pravegagen.io/decommissioned": "true"}}})
+        self.cluster.delete(PVC, "journal-bk-bookie-4")
+        outcome = self.driver.run(self.world)
+        self.assertEqual(outcome.state, "done", format_trace(self.world))
+        self.assertEqual([name for name in self.cluster.uids(PVC) if name.endswith("-4")], [])
+
     def test_failed_queries_stop_no_pod(self):
         self.start(HARDENED, CONFIGURE_ZOOKEEPER)
         self.cluster.fails_queries = True

@@ -108,6 +108,13 @@ class PodChecks {
       blockers_.push_back({Risk::data_loss, code, title_of(workload), {}, std::move(message), std::move(hint)});
   }
 
+  // The action requires one of these replica counts, so an earlier scale-down has removed the pods above them.
+  static bool is_removed_before(const ServerPod& pod, const Action& action) {
+    const std::vector<std::int64_t>& counts = action.preconditions.replicas;
+    const bool stops_each_pod = action.is<op::Restart>() || action.is<op::ReplacePods>();
+    return stops_each_pod && !counts.empty() && pod.ordinal >= std::ranges::max(counts);
+  }
+
   // --replace handles the PVCs of its own pod.
   void protect_deleted_claims(const ComparedObject& workload, Action& action, bool is_rollback) {
     const ComparedObject* live = live_.find(workload);
@@ -121,7 +128,7 @@ class PodChecks {
     std::set<std::string> deleted;
     for (const ComparedObject* pod : change::workload_pods(workload, live_.index())) {
       const ServerPod server{workload, ordinal_of(pod->name)};
-      if (is_replaced(server, input_)) continue;
+      if (is_replaced(server, input_) || is_removed_before(server, action)) continue;
       for (const std::vector<std::string>& names : {server.claims(), shared}) {
         for (const std::string& name : names) {
           const ComparedObject* claim = server.live_claim(live_, name);
