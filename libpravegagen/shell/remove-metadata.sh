@@ -1,7 +1,6 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # zookeeper-cli.sh precedes this script.
 node=__ZNODE__
 ledgers=__LEDGERS__
-zk() { output=$(timeout 600 zkCli.sh -server __SERVERS__ "$@" 2>&1); }
 is_missing() { grep -qxF "Node does not exist: $1" <<<"$output"; }
 refuse() {
     echo "The metadata was not deleted, because $1"

@@ -1,5 +1,5 @@
-# shellcheck shell=bash
-output=$(timeout 600 zkCli.sh -server __SERVERS__ ls /pravega 2>&1)
+# shellcheck shell=bash disable=SC2154 # zookeeper-cli.sh precedes this script.
+zk ls /pravega
 if grep -qxF 'Node does not exist: /pravega' <<<"$output"; then exit 0; fi
 if ! list=$(grep -x '\[.*\]' <<<"$output"); then
     echo "$output"

@@ -24,13 +24,18 @@ struct ZookeeperClientJob {
   std::string_view suffix;
   std::string_view component;
   std::string_view image;
-  std::string script;
+  std::string_view servers;
+  std::string script;  // It can call the function `zk`.
   std::int32_t retries = 0;
 };
 
 ComparedObject zookeeper_client_job(const ComparedObject& workload, const ZookeeperClientJob& client, const Platform& platform) {
+  constexpr std::string_view kFunction =
+#include "shell/zookeeper-cli.sh.inc"
+      ;
+  const std::string script = shell_script(kFunction, {{"__SERVERS__", scripts::quoted(client.servers)}}) + client.script;
   const Value amounts = Value::map({{"cpu", "500m"}, {"memory", "512Mi"}});
-  Value container = Value::map({{"command", Value::list({"bash", "-c", client.script})},
+  Value container = Value::map({{"command", Value::list({"bash", "-c", script})},
                                 {"image", client.image},
                                 {"imagePullPolicy", "IfNotPresent"},
                                 {"name", "metadata"},
@@ -58,12 +63,11 @@ ComparedObject metadata_job(const ClusterMetadata& metadata, const Platform& pla
       ;
   const std::string node = "/pravega/" + metadata.cluster;
   const std::string ledgers = metadata.ledgers.empty() ? node + "/bookkeeper/ledgers" : metadata.ledgers;
-  std::string script = shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)},
-                                              {"__LEDGERS__", scripts::quoted(ledgers)},
-                                              {"__SERVERS__", scripts::quoted(metadata.servers)}});
-  return zookeeper_client_job(*metadata.neighbour,
-                              {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, metadata.image, std::move(script), 3},
-                              platform);
+  std::string script = shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)}, {"__LEDGERS__", scripts::quoted(ledgers)}});
+  return zookeeper_client_job(
+      *metadata.neighbour,
+      {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, metadata.image, metadata.servers, std::move(script), 3},
+      platform);
 }
 
 std::vector<ComparedObject> other_clusters_jobs(const std::vector<const ComparedObject*>& ensembles, const TeardownInput& input) {
@@ -92,14 +96,13 @@ std::vector<ComparedObject> other_clusters_jobs(const std::vector<const Compared
   for (const ComparedObject* ensemble : ensembles) {
     const effective::ServerConfig server = change::server_config(*ensemble, {&rendered});
     const std::string address = concat({names::zookeeper_client(ensemble->name), ":", std::to_string(server.client_port)});
-    std::string script = shell_script(kScript, {{"__SERVERS__", scripts::quoted(address)},
-                                                {"__CLUSTERS__", "''" + own_clusters[object_key(*ensemble)]},
+    std::string script = shell_script(kScript, {{"__CLUSTERS__", "''" + own_clusters[object_key(*ensemble)]},
                                                 {"__FINDING__", scripts::quoted(still_used_key(*ensemble))}});
     // The NetworkPolicies of earlier releases admit only the first label.
     const std::string_view component =
         with_pravega.contains(object_key(*ensemble)) ? names::kMetadataRemovalJob : names::kZookeeperCheckJob;
-    out.push_back(
-        zookeeper_client_job(*ensemble, {ensemble->name, "-users", component, server.image, std::move(script), 1}, input.platform));
+    out.push_back(zookeeper_client_job(*ensemble, {ensemble->name, "-users", component, server.image, address, std::move(script), 1},
+                                       input.platform));
     out.back().tree.find("spec")->set("ttlSecondsAfterFinished", std::int32_t{600});  // An older result is not trusted.
   }
   return out;
