@@ -11,12 +11,15 @@ import io.pravega.segmentstore.contracts.AttributeUpdateCollection;
 import io.pravega.segmentstore.contracts.AttributeUpdateType;
 import io.pravega.segmentstore.contracts.Attributes;
 import io.pravega.segmentstore.contracts.SegmentType;
+import io.pravega.segmentstore.contracts.StreamSegmentInformation;
 import io.pravega.segmentstore.contracts.StreamSegmentStore;
 import io.pravega.segmentstore.server.store.ServiceBuilder;
 import io.pravega.segmentstore.server.store.ServiceBuilderConfig;
 import io.pravega.segmentstore.storage.DurableDataLogFactory;
+import io.pravega.segmentstore.storage.Storage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorageConfig;
+import io.pravega.segmentstore.storage.metadata.ChunkMetadataStore;
 import io.pravega.segmentstore.storage.mocks.InMemoryDurableDataLogFactory;
 import io.pravega.storage.azure.AzureChunkStorage;
 import io.pravega.storage.azure.AzureClient;
@@ -39,6 +42,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +82,7 @@ public class AzureContainer implements AzureClient {
     };
     private final AttributeId writer = AttributeId.randomUUID();
     private ServiceBuilder server;
+    private ChunkMetadataStore metadata;
     private long events;
     private long snapshotBytes;
 
@@ -155,14 +160,38 @@ public class AzureContainer implements AzureClient {
         // The blobs outlast a restart.
     }
 
+    /** A block that the store has written but not yet recorded would be written again after the restart. */
+    private void stop() throws Exception {
+        StreamSegmentStore store = server.createStreamSegmentService();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        for (String name : segments) {
+            while (true) {
+                StreamSegmentInformation info = (StreamSegmentInformation) store.getStreamSegmentInfo(name, TIMEOUT).get();
+                if (info.getStorageLength() == info.getLength()) break;
+                if (System.nanoTime() > deadline) throw new IOException("The last flush has not been recorded.");
+                Thread.sleep(10);
+            }
+        }
+        server.close();
+        // A new container numbers its metadata transactions from the current time in milliseconds, and fails if a record has a higher number.
+        // This run is fast enough to get ahead of the clock.
+        Thread.sleep(Math.max(0, metadata.beginTransaction(true, STREAM).getVersion() - System.currentTimeMillis()));
+    }
+
     private void start(String options) throws Exception {
-        if (server != null) server.close();
+        if (server != null) stop();
         Properties properties = new Properties();
         properties.load(new StringReader(options.replace(' ', '\n')));
         server = ServiceBuilder.newInMemoryBuilder(ServiceBuilderConfig.builder().include(properties).build());
         server.withDataLogFactory(setup -> log).withStorageFactory(setup -> {
             AzureStorageConfig azure = setup.getConfig(AzureStorageConfig::builder);
             return new AzureSimpleStorageFactory(setup.getConfig(ChunkedSegmentStorageConfig::builder), azure, setup.getStorageExecutor()) {
+                @Override
+                public Storage createStorageAdapter(int container, ChunkMetadataStore store) {
+                    metadata = store;
+                    return super.createStorageAdapter(container, store);
+                }
+
                 @Override
                 public ChunkStorage createChunkStorage() {
                     return new AzureChunkStorage(AzureContainer.this, azure, getExecutor(), true);
@@ -174,6 +203,7 @@ public class AzureContainer implements AzureClient {
     private void write(int periods, int count, int bytes, long rollover) throws Exception {
         StreamSegmentStore store = server.createStreamSegmentService();
         for (int period = 0; period < periods; period++) {
+            CompletableFuture<?>[] appends = new CompletableFuture<?>[count];
             for (int number = 0; number < count; number++) {
                 String name = STREAM + number + ".#epoch.0";
                 if (segments.add(name)) {
@@ -182,8 +212,10 @@ public class AzureContainer implements AzureClient {
                 }
                 // A writer stores the number of its last event in an attribute.
                 AttributeUpdate event = new AttributeUpdate(writer, AttributeUpdateType.Replace, ++events);
-                store.append(name, new ByteArraySegment(new byte[bytes]), number == 0 ? AttributeUpdateCollection.from(event) : null, TIMEOUT);
+                AttributeUpdateCollection updates = number == 0 ? AttributeUpdateCollection.from(event) : null;
+                appends[number] = store.append(name, new ByteArraySegment(new byte[bytes]), updates, TIMEOUT);
             }
+            CompletableFuture.allOf(appends).get();
             if (!flushedBytes.tryAcquire(count * bytes, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) throw new IOException("The flush has stalled.");
         }
     }
