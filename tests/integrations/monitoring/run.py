@@ -206,7 +206,9 @@ def main():
             check_pod_monitors(case, documents, report)
             if case == "monitoring":
                 check_behaviour(promtool, documents, folder, report)
-        documents = render(options.pravegagen, ROOT / "examples/gallery/tls.yaml", "--set=RenderConfig.spec.monitoring.rules=true")
+        # Only the members of Pravega's image restart to load a certificate.
+        documents = render(options.pravegagen, ROOT / "examples/gallery/tls.yaml", "--set=RenderConfig.spec.monitoring.rules=true",
+                           "--set=ZookeeperCluster.spec.image={repository: pravega/zookeeper, tag: 0.2.15}")
         check_rules(promtool, "tls", documents, folder, report)
         check_behaviour(promtool, documents, folder, report, "certificates.yaml", "Certificate")
     print(f"monitoring: {report.passed} passed, {report.failed} failed")
