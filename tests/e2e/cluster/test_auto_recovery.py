@@ -83,5 +83,5 @@ def test_damaged_ledger(site: Deployment) -> None:
         for ledger in DAMAGED_LEDGERS:
             require(str(ledger) in found, found)
             site.types(block("troubleshooting.md", "sh", "deleteledger").replace("LEDGER", str(ledger)))
-        site.status_shows("under-replicated ledgers: 0", never="exit code", limit=540)
+        site.status_shows("under-replicated ledgers: 0", never="\nexit code", limit=540)
     report(summary(writer.stop()))

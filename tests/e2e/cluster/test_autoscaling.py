@@ -14,7 +14,7 @@ from harness.deployment import Deployment
 from harness.load import Client, summary
 from harness.manual import block
 from harness.outcomes import report, require, timed, wait_until
-from harness.prometheus import ADDRESS, INTERVAL, Prometheus
+from harness.prometheus import INTERVAL, Prometheus
 from harness.replicas import Sample, duration, sampler_of
 from harness.runner import Setup, on
 from harness.settings import BK, BOOKIE, CONFIG, PV, STORE, TWO_COPIES, containers, options
@@ -25,17 +25,18 @@ BOOKIE_WINDOW = 35  # seconds before a scale-up; as in production, this exceeds 
 AUTOSCALER_PERIOD = 15  # seconds
 # Pravega deletes ledgers only up to a checkpoint, so these options leave enough data for a long drain.
 NO_CHECKPOINTS = {"durablelog.checkpoint.commit.count.min": 10**6, "durablelog.checkpoint.commit.threshold.count": 10**6}
+SIDE_BY_SIDE = Setup(at_once=2, prepare=install_operator)
 
 
-def serve_metrics(site: Deployment, program: str, group: str, *flags: str) -> None:
-    """Runs an extension API server next to the control plane."""
+def serve_metrics(site: Deployment, program: str, group: str, port: int, *flags: str) -> None:
+    """Runs an extension API server next to the control plane. Its Service outlives the case, because other clients discover the API too."""
     pki = site.cluster.state / "pki"
-    Daemon(site.cluster, program, path_of(program), "--bind-address=127.0.0.1", "--secure-port=4443", f"--cert-dir={pki}/{program}",
+    Daemon(site.cluster, program, path_of(program), "--bind-address=127.0.0.1", f"--secure-port={port}", f"--cert-dir={pki}/{program}",
            *(f"--{name}-kubeconfig={pki}/admin.kubeconfig" for name in ("authentication", "authorization")), *flags)
-    site.apply({"apiVersion": "v1", "kind": "Service", "metadata": {"name": program}, "spec": {"type": "ExternalName", "externalName": "localhost"}},
-               {"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": f"v1beta1.{group}"},
+    site.cluster.kubectl("create", "service", "externalname", program, "-n", "kube-system", "--external-name=localhost")
+    site.apply({"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": f"v1beta1.{group}"},
                 "spec": {"group": group, "version": "v1beta1", "groupPriorityMinimum": 100, "versionPriority": 100, "insecureSkipTLSVerify": True,
-                         "service": {"namespace": site.namespace, "name": program, "port": 4443}}})
+                         "service": {"namespace": "kube-system", "name": program, "port": port}}})
     site.kubectl("wait", "--for=condition=Available", f"apiservice/v1beta1.{group}", "--timeout=3m")
 
 
@@ -44,7 +45,7 @@ def shorten_windows(site: Deployment, up: int, down: int) -> None:
     patches = [f"JSONPatch{{op: 'replace', path: '/spec/behavior/{direction}/{field}', value: {seconds}}}"
                for direction, seconds in (("scaleUp", up), ("scaleDown", down)) for field in ("stabilizationWindowSeconds", "policies/0/periodSeconds")]
     rule = {"apiGroups": ["autoscaling"], "apiVersions": ["v2"], "operations": ["CREATE", "UPDATE"], "resources": ["horizontalpodautoscalers"]}
-    mutate(site, "windows", {"resourceRules": [rule]}, patches)
+    mutate(site, "windows", {"resourceRules": [rule]}, patches, site.namespace)
 
 
 def expect(site: Deployment, what: str, holds: Callable[[], object]) -> None:
@@ -64,15 +65,15 @@ def stop(client: Client) -> None:
     report(f"{client.name}: {summary(client.stop())}")
 
 
-@on(Setup())
+@on(Setup(within=SIDE_BY_SIDE))
 def test_autoscale_stores(site: Deployment) -> None:
     """The segment stores go from 1 to 2 and back with the load."""
     site.settings = {**containers(4), f"{CONFIG}.autoscaling.segmentStore": {"min": 1, "max": 2, "cpu": 100},
                      f"{PV}.pravega.segmentStoreResources.requests.cpu": "200m"}
     shorten_windows(site, 90, 45)
     pki = site.cluster.state / "pki"
-    serve_metrics(site, "metrics-server", "metrics.k8s.io", f"--kubeconfig={pki}/admin.kubeconfig", "--kubelet-preferred-address-types=InternalIP",
-                  "--metric-resolution=15s")
+    serve_metrics(site, "metrics-server", "metrics.k8s.io", 4443, f"--kubeconfig={pki}/admin.kubeconfig",
+                  "--kubelet-preferred-address-types=InternalIP", "--metric-resolution=15s")
     site.install()
     site.kubectl("wait", "--for=condition=ScalingActive", f"hpa/{STORE}", "--timeout=3m")
     with timed("a restart causes no scaling"):
@@ -91,12 +92,12 @@ def test_autoscale_stores(site: Deployment) -> None:
 
 def start_adapter(site: Deployment) -> Prometheus:
     """The adapter has the rule of the manual, with a shorter range."""
-    monitored = site.render(f"-n default --set {CONFIG}.monitoring.podMonitor=true")
+    monitored = site.render(f"-n {site.namespace} --set {CONFIG}.monitoring.podMonitor=true")
     prometheus = Prometheus(site.cluster, [one for one in monitored if one["metadata"]["name"] == BOOKIE])
     config = site.cluster.state / "adapter.yaml"
     config.write_text(json.dumps({"rules": yaml.safe_load(block("scaling.md", "yaml", "seriesQuery").replace("[2m]", "[30s]"))}))
-    serve_metrics(site, "prometheus-adapter", "custom.metrics.k8s.io", f"--lister-kubeconfig={site.cluster.state}/pki/admin.kubeconfig",
-                  f"--config={config}", f"--prometheus-url=http://{ADDRESS}", "--metrics-relist-interval=20s")
+    serve_metrics(site, "prometheus-adapter", "custom.metrics.k8s.io", 4444, f"--lister-kubeconfig={site.cluster.state}/pki/admin.kubeconfig",
+                  f"--config={config}", f"--prometheus-url=http://{prometheus.address}", "--metrics-relist-interval=20s")
     return prometheus
 
 
@@ -111,7 +112,7 @@ def require_heavy_drain(prometheus: Prometheus, began: float) -> None:
     require(seconds >= BOOKIE_WINDOW + AUTOSCALER_PERIOD, f"re-replication exceeded the threshold for only {seconds} s")
 
 
-@on(Setup(prepare=install_operator))
+@on(SIDE_BY_SIDE)
 def test_autoscale_bookies(site: Deployment) -> None:
     """The operator's bookies go from 3 to 4 and back. The load returns during one drain, and re-replication causes no scale-up."""
     site.settings = {**TWO_COPIES, **containers(4), f"{BK}.replicas": 3, f"{BK}.metrics.provider": "prometheus",

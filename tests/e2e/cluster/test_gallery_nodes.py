@@ -13,10 +13,12 @@ from harness.runner import Setup, on
 from harness.settings import CONFIG, CONTROLLER, FIRST_STORE, STORAGE
 from harness.shipped_images import SHIPPED_PRAVEGA, expect_java, import_shipped_pravega
 
+SIDE_BY_SIDE = Setup(0, at_once=2, memory_gib=19)
+
 
 def add_zones_and_pool(site: Deployment) -> None:
     """Every node joins the pool without its taint, because the other components have no other nodes to run on."""
-    for number, node in enumerate(site.cluster.nodes):
+    for number, node in enumerate(site.nodes):
         site.kubectl("label", "--overwrite", "node", node, f"topology.kubernetes.io/zone=eu-1{'abc'[number % 3]}", "pool=bookies")
 
 
@@ -27,9 +29,10 @@ def add_monitoring_crds(site: Deployment) -> None:
         site.kubectl("wait", "--for=condition=established", "-f", file)
 
 
-@on(Setup(6, prepare=import_shipped_pravega, namespace="streams"))
+@on(Setup(6, within=SIDE_BY_SIDE))
 def test_gallery_zones(site: Deployment) -> None:
     """Zones, a node pool, several ledger volumes, existing ServiceAccounts and Cloud Storage, with the shipped image and read-only roots."""
+    import_shipped_pravega(site)
     add_zones_and_pool(site)
     add_monitoring_crds(site)
     site.apply(*({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": f"my-{component}"}}
@@ -41,10 +44,12 @@ def test_gallery_zones(site: Deployment) -> None:
     endures_failures(site)
 
 
-@on(Setup(4, prepare=import_shipped_pravega, namespace="streams"))
+@on(Setup(4, namespace="streams", within=SIDE_BY_SIDE))
 def test_gallery_load_balancers(site: Deployment) -> None:
     """Clients connect from outside. The segment stores run the shipped image, and use S3 and the ZooKeeper of another namespace."""
-    site.types("kubectl create namespace others\npravegagen init --only=zookeeper --size=small >zookeeper.yaml\n"
+    import_shipped_pravega(site)
+    site.add_namespace("others")
+    site.types("pravegagen init --only=zookeeper --size=small >zookeeper.yaml\n"
                "pravegagen render -n others zookeeper.yaml | kubectl apply --server-side -n others -f -\n")
     apply_combination(site, "load-balancers", {f"{STORAGE}.s3.endpoint": storage_servers.start_s3(site), **SHIPPED_PRAVEGA,
                                                "*.spec.zookeeperUri": "zookeeper-client.others:2181"})
@@ -55,7 +60,7 @@ def test_gallery_load_balancers(site: Deployment) -> None:
     endures_failures(site)
 
 
-@on(Setup(4, namespace="streams"))
+@on(Setup(4, within=SIDE_BY_SIDE))
 def test_gallery_node_ports(site: Deployment) -> None:
     """Clients connect from outside. The new NFS export belongs to root, and a segment store prints the command that fixes this."""
     def commands() -> list[str]:

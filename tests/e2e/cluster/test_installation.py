@@ -23,11 +23,10 @@ INJECTION = """JSONPatch{op: "add", path: "/spec/containers/-", value: Object.sp
     securityContext: Object.spec.containers.securityContext{readOnlyRootFilesystem: true, runAsUser: 1337}}}"""
 # The second input of a Helm release has the value that an upgrade has set, and one more bookie.
 CHANGES = "--set PravegaCluster.spec.pravega.controllerResources.requests.cpu=150m --set BookkeeperCluster.spec.replicas=2"
-PAGES = Setup(at_once=2)
-TOOLS = Setup(3, at_once=3)
+SIDE_BY_SIDE = Setup(3, at_once=3, memory_gib=16)
 
 
-@on(PAGES, namespace="default")
+@on(Setup(namespace="default", within=SIDE_BY_SIDE))
 def test_laptop(site: Deployment) -> None:
     """The README's first commands work on one node."""
     with timed("from the first command to 1,000 events written and read"):
@@ -36,7 +35,7 @@ def test_laptop(site: Deployment) -> None:
     site.types(only_block("README.md", site.folder, "pravegagen apply"))
 
 
-@on(PAGES)
+@on(SIDE_BY_SIDE)
 def test_tutorial(site: Deployment) -> None:
     """The test client replaces the image's command line, which is not on Maven Central."""
     site.use("pravega")
@@ -47,7 +46,7 @@ def test_tutorial(site: Deployment) -> None:
             site.types(text)
 
 
-@on(TOOLS)
+@on(SIDE_BY_SIDE)
 def test_kustomize(site: Deployment) -> None:
     """The tool installs the manifests in another namespace than the input specifies."""
     site.settings = {**PRAVEGA_IMAGES, f"{ZK}.replicas": 3}
@@ -66,7 +65,7 @@ def test_kustomize(site: Deployment) -> None:
 
 
 @pytest.mark.parametrize("version", ["3", "4"])
-@on(TOOLS)
+@on(SIDE_BY_SIDE)
 def test_helm(site: Deployment, version: str) -> None:
     """The life of a release of the generated chart, whose first input specifies another namespace."""
     def step(what: str, script: str) -> str:
@@ -99,7 +98,7 @@ def inject_sidecars(site: Deployment) -> None:
     """Adds a sidecar to every new pod unless the pod has Istio's opt-out label. The test clients are exempt."""
     exempt = (("sidecar.istio.io/inject", "false"), ("app", "test-client"))
     selector = {"matchExpressions": [{"key": key, "operator": "NotIn", "values": [value]} for key, value in exempt]}
-    mutate_pods(site, "mesh", selector, [INJECTION], SIDECAR)
+    mutate_pods(site, "mesh", selector, [INJECTION], SIDECAR, site.namespace)
 
 
 def check_mesh_pods(site: Deployment) -> None:
@@ -118,15 +117,15 @@ def check_mesh_pods(site: Deployment) -> None:
     require(owners >= {"zookeeper", "bookkeeper"}, "the installation and the scale-down must each run a Job")
 
 
-MESH = Setup(at_once=2, prepare=inject_sidecars)
 # The Apache images are the oldest ones that get no warning.
 MESH_IMAGES = {"pravega": PRAVEGA_IMAGES, "oldest": {f"{ZK}.image.tag": "3.8.0", f"{ZK}.replicas": 3, f"{BK}.version": "4.17.2"}}
 
 
 @pytest.mark.parametrize("images", MESH_IMAGES)
-@on(MESH)
+@on(Setup(within=SIDE_BY_SIDE))
 def test_mesh(site: Deployment, images: str) -> None:
     """A single bookie gets required anti-affinity, which the two bookies on this node cannot satisfy before the scale-down."""
+    inject_sidecars(site)
     site.install({**MESH_IMAGES[images], f"{CONFIG}.readOnlyRootFilesystem": True, f"{BK}.replicas": 2})
     site.kubectl("wait", "--for=condition=Complete", "job", "--all", "--timeout=2m")
     site.changes("two bookies become one, which restarts", {f"{BK}.replicas": 1}, "--restart=bookie")

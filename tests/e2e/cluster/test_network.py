@@ -24,6 +24,7 @@ HANDSHAKE = r'exec 3<>"/dev/tcp/$1"; (printf "JRMI\0\2K" >&3; timeout 10 head -c
 # Stands for any port that Linux assigns, which it does from 32768.
 RANDOM = 0
 ZONES = ["zone-a", "zone-b", "zone-c"]
+SIDE_BY_SIDE = Setup(0, at_once=2, policies=True, memory_gib=19)
 
 
 def documented_ports() -> dict[tuple[str, int], str]:
@@ -96,7 +97,7 @@ def check_admin_server(site: Deployment) -> None:
             raise Failed(f"the command {command} is not disabled: HTTP status {status}")
 
 
-@on(Setup(6, policies=True, memory_gib=18))
+@on(Setup(6, namespace="default", within=SIDE_BY_SIDE))
 def test_closed_ports(site: Deployment) -> None:
     """The production file serves a client, and pods in three namespaces reach exactly the ports that docs/network.md lists."""
     site.settings[f"{BK}.replicas"] = 5
@@ -135,13 +136,13 @@ def check_status(site: Deployment, storage: Stack) -> None:
     await_status("exit code 0")
 
 
-@on(Setup(3, policies=True, namespace="streams"))
+@on(Setup(3, namespace="streams", within=SIDE_BY_SIDE))
 def test_two_namespaces(site: Deployment) -> None:
     """Under NetworkPolicies, Pravega uses rack-aware bookies in another namespace, and an S3 endpoint from a JVM option."""
     def zones(names: list[str]) -> Settings:
         return {f"{BK}.replicas": len(names), f"{BK}.rackAwareness.zones": names}
 
-    site.kubectl("create", "namespace", "storage")
+    site.add_namespace("storage")
     storage, endpoint = Stack(site.cluster, "storage"), storage_servers.start_s3(site)
     site.settings = {**POLICIES, **TWO_COPIES, **zones(ZONES[:2]), "*.metadata.namespace": "storage", "PravegaCluster.metadata.namespace": "streams",
                      STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3"}},

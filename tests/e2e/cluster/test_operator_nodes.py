@@ -43,8 +43,8 @@ def install_operated(site: Deployment) -> None:
     install_by_operator(site)
 
 
-OPERATED = Setup(1, install_operated, prepare=install_operator)
-SIDE_BY_SIDE = Setup(at_once=2, prepare=install_operator)
+SIDE_BY_SIDE = Setup(at_once=3, prepare=install_operator, memory_gib=16)
+OPERATED = Setup(1, install_operated, within=SIDE_BY_SIDE)
 
 
 @on(OPERATED)
@@ -64,7 +64,7 @@ def test_operator_read_only_bookies(site: Deployment) -> None:
 def test_operator_rejected_neighbor(site: Deployment) -> None:
     """A resource in another namespace has a ledger path that contains the metadata of the running cluster."""
     trial = Stack(site.cluster, "trial")
-    site.cluster.kubectl("create", "namespace", trial.namespace)
+    site.add_namespace(trial.namespace)
     shared = {"zookeeperUri": f"zookeeper-client.{site.namespace}:2181"}
     trial.apply({"apiVersion": "bookkeeper.pravega.io/v1alpha1", "kind": "BookkeeperCluster", "metadata": {"name": "trial"}, "spec": shared},
                 {"apiVersion": "pravega.pravega.io/v1beta1", "kind": "PravegaCluster",
@@ -160,7 +160,7 @@ def delete_with_data(site: Deployment) -> None:
     require("/zookeeper" in nodes and not any(node.startswith("/pravega/") for node in nodes), f"ZooKeeper still has {nodes[-20:]}")
 
 
-@on(SIDE_BY_SIDE)
+@on(Setup(within=SIDE_BY_SIDE))
 def test_operator_lifecycle(site: Deployment) -> None:
     """The cluster is upgraded, scaled and repaired while a client writes. Then it is deleted with its data, and created again."""
     site.settings = {**TWO_COPIES, **PRAVEGA_BOOKIES, f"{BK}.replicas": 3, f"{BK}.version": "0.12.0", f"{PV}.version": "0.12.0"}
@@ -172,7 +172,7 @@ def test_operator_lifecycle(site: Deployment) -> None:
 
 
 @pytest.mark.parametrize("mode", ["hardened", "operator"])
-@on(SIDE_BY_SIDE)
+@on(Setup(within=SIDE_BY_SIDE))
 def test_solr(site: Deployment, mode: str) -> None:
     """The ZookeeperCluster of Solr's operator accepts clients at the name of each member, also after scaling, and keeps its spec."""
     name = "example-solrcloud-zookeeper"

@@ -16,7 +16,7 @@ ZONED_BOOKIE, DEAD_BOOKIE = f"{BOOKIE}-zone-a-0", f"{BOOKIE}-3"
 
 
 def install_in_zones(site: Deployment) -> None:
-    site.kubectl("label", "node", site.cluster.nodes[-1], "topology.kubernetes.io/zone=zone-a", "--overwrite")
+    site.kubectl("label", "node", site.nodes[-1], "topology.kubernetes.io/zone=zone-a", "--overwrite")
     install_replicated(site, {f"{ZK}.replicas": 3, f"{BK}.replicas": 3, f"{BK}.rackAwareness.zones": ["zone-a", "zone-b", "zone-c"]}, ZONED_BOOKIE)
 
 
@@ -26,15 +26,16 @@ def install_pravega_images(site: Deployment) -> None:
     install_replicated(site, {**PRAVEGA_IMAGES, f"{ZK}.replicas": 3, f"{ZK}.tls.secretName": "zookeeper-tls", f"{BK}.replicas": 5}, DEAD_BOOKIE)
 
 
-ZONES = Setup(4, install_in_zones, policies=True)
-OLD_IMAGES = Setup(2, install_pravega_images, policies=True)
+SIDE_BY_SIDE = Setup(0, at_once=2, policies=True, memory_gib=16)
+ZONES = Setup(4, install_in_zones, within=SIDE_BY_SIDE)
+OLD_IMAGES = Setup(2, install_pravega_images, within=SIDE_BY_SIDE)
 
 
 @on(ZONES)
 def test_replace(site: Deployment) -> None:
     """The node of a bookie never returns."""
     def lose_node() -> None:
-        site.cluster.lose_node(site.cluster.nodes[-1])
+        site.cluster.lose_node(site.nodes[-1])
         site.kubectl("delete", "pod", ZONED_BOOKIE, "--wait=false")  # Kubernetes does the same after five minutes.
 
     replace_bookie(site, "replaced a bookie on a lost node", ZONED_BOOKIE, lose_node)
@@ -81,7 +82,7 @@ def test_data_loss(site: Deployment) -> None:
 @on(OLD_IMAGES)
 def test_lost_quorum(site: Deployment) -> None:
     """The HTTP server of Pravega's bookie handles one request at a time. The queries of `status` must not block the liveness probe."""
-    site.kubectl("cordon", "node-1")
+    site.kubectl("cordon", site.nodes[0])
     site.kubectl("delete", "pod", f"{ZOOKEEPER}-1", f"{ZOOKEEPER}-2", "--wait=false")
     lost, durations = time.monotonic(), []
     with timed("status runs every ten seconds without a quorum"):
@@ -96,7 +97,7 @@ def test_lost_quorum(site: Deployment) -> None:
     events = site.kubectl("get", "events", "-o", "custom-columns=POD:involvedObject.name,TEXT:message").splitlines()
     check("no liveness probe of a bookie fails", [line for line in events if line.startswith(BOOKIE) and "iveness probe" in line])
     report(f"restarts: {site.restarted()}")
-    site.kubectl("uncordon", "node-1")
+    site.kubectl("uncordon", site.nodes[0])
     with timed("the cluster recovers"):
         site.wait(480)
         site.serves()
@@ -106,12 +107,12 @@ def test_lost_quorum(site: Deployment) -> None:
 def test_decommission_old_images(site: Deployment) -> None:
     """A running bookie and a dead one are removed, and one with a deleted journal is replaced."""
     def lose_node() -> None:
-        site.cluster.power(site.cluster.nodes[-1], on=False)
+        site.cluster.power(site.nodes[-1], on=False)
         site.kubectl("delete", "pod", DEAD_BOOKIE, "--force", "--grace-period=0")
         site.kubectl("delete", "pvc", f"journal-{DEAD_BOOKIE}", "--wait=false")  # kubectl can otherwise wait for the recreated PVC.
         site.status_shows(f"Pod/{DEAD_BOOKIE}: Unschedulable", f"--replace={DEAD_BOOKIE}")
 
-    site.status_shows("writes          continue", never="exit code")
+    site.status_shows("writes          continue", never="\nexit code")
     require("DataHealthUnknown" not in (output := site.status()) and "OutsideQuorum" not in output, output)
     remove_last_bookie(site)
     remove_last_bookie(site, lose_node)

@@ -12,8 +12,10 @@ from harness.outcomes import check_equal, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import BK, BOOKIE, CONTROLLER, FIRST_BOOKIE, PRAVEGA_ZOOKEEPER, PV, TWO_COPIES, ZK, ZOOKEEPER, containers
 
-PINNED = Setup(2, lambda site: install_replicated(site, {**PRAVEGA_ZOOKEEPER, f"{ZK}.replicas": 3, f"{BK}.replicas": 4}, FIRST_BOOKIE), policies=True)
-ONE_NODE = Setup(1, lambda site: site.install({**TWO_COPIES, **containers(6), f"{ZK}.replicas": 3, f"{BK}.replicas": 3}))
+SIDE_BY_SIDE = Setup(0, at_once=2, policies=True, memory_gib=16)
+PINNED = Setup(2, lambda site: install_replicated(site, {**PRAVEGA_ZOOKEEPER, f"{ZK}.replicas": 3, f"{BK}.replicas": 4}, FIRST_BOOKIE),
+               within=SIDE_BY_SIDE)
+ONE_NODE = Setup(1, lambda site: site.install({**TWO_COPIES, **containers(6), f"{ZK}.replicas": 3, f"{BK}.replicas": 3}), within=SIDE_BY_SIDE)
 
 
 @on(PINNED)
@@ -42,7 +44,7 @@ def test_member_outside_the_quorum(site: Deployment) -> None:
     for address in addresses:
         site.cluster.inside("nsenter", "--target", process, "--net", "ip", "route", "add", "blackhole", address)
     with timed("a member outside the quorum restarts first"):
-        site.status_shows("Pod/zookeeper-0: OutsideQuorum", "ZookeeperCluster zookeeper in namespace default: ready")
+        site.status_shows("Pod/zookeeper-0: OutsideQuorum", f"ZookeeperCluster zookeeper in namespace {site.namespace}: ready")
         site.run_apply("--restart=zookeeper")
     started = {pod.manifest["metadata"]["creationTimestamp"]: pod.name for pod in site.history.of("zookeeper")}
     require([started[key] for key in sorted(started)] == ["zookeeper-0", "zookeeper-2", "zookeeper-1"], f"the members started at {started}")
@@ -56,7 +58,7 @@ def test_lost_node(site: Deployment) -> None:
         return [site.uids("pods", f"{BOOKIE}-{ordinal}") for ordinal in range(4)]
 
     def change() -> None:
-        before, node = bookies(), site.cluster.nodes[-1]
+        before, node = bookies(), site.nodes[-1]
         site.settings[f"{BK}.annotations"] = {"example.com/revision": "2"}
         with concurrent.futures.ThreadPoolExecutor() as pool:
             run = pool.submit(site.expect_failure, "apply --yes --timeout=150s", 1, f"{BOOKIE}-0")
@@ -76,19 +78,22 @@ def test_lost_node(site: Deployment) -> None:
 
 @on(PINNED, consumes=True)
 def test_deleted_claims(site: Deployment) -> None:
-    """Only their pods protect these PVCs, so neither a restart nor a teardown may stop a pod."""
+    """Only their pods protect these PVCs, so neither a restart nor a teardown may stop a bookie."""
     before = site.uids("pods,pvc")
     site.kubectl("delete", "pvc", "-l", "bookkeeper_cluster=bookkeeper", "--wait=false")
     site.expect_failure("status", 5, "Terminating")
     for words in ("apply --yes --restart=bookie", "teardown --apply --yes"):
         site.expect_failure(words, 1, "PVG1921")
-    output = site.types(f"{site.command('teardown -o script')} >script.sh\nbash script.sh --yes pravega || echo failed\n")
-    require("PVG1921" in output and output.endswith("failed\n"), output)
-    time.sleep(10)
     require(site.uids("pods,pvc") == before, "a pod or a PVC is gone")
     with timed("one of those bookies is replaced"):
         site.run_apply(f"--replace={BOOKIE}-3")
         site.recovers()
+    # The script is written without the live state, so it stops Pravega before it reaches the bookies.
+    before = site.uids("pods,pvc", BOOKIE)
+    output = site.types(f"{site.command('teardown -o script')} >script.sh\nbash script.sh --yes pravega || echo failed\n")
+    require("PVG1921" in output and output.endswith("failed\n"), output)
+    time.sleep(10)
+    require(site.uids("pods,pvc", BOOKIE) == before, "the script has removed a bookie or a PVC")
 
 
 @on(ONE_NODE)

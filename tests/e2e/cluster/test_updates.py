@@ -18,19 +18,15 @@ from harness.with_operator import KINDS, apply_resources, install_crds, install_
 OLDEST, LATEST = "69744f7", "7c1c3eb2"
 
 
-def install_guard(site: Deployment) -> None:
+def prepare_guarded(site: Deployment) -> None:
+    install_crds(site)
     site.types("pravegagen guard | kubectl apply -f -\n")
 
 
-def prepare_guarded(site: Deployment) -> None:
-    install_crds(site)
-    install_guard(site)
+GUARDED = Setup(at_once=2, prepare=prepare_guarded, policies=True, memory_gib=14)
 
 
-GUARDED = Setup(at_once=3, prepare=prepare_guarded, policies=True, memory_gib=14)
-
-
-@on(Setup(4, namespace="streams"))
+@on(Setup(4, namespace="streams", within=GUARDED))
 def test_update_oldest(site: Deployment) -> None:
     """Under the guard, a plan updates the README's example as the first released commit rendered it. ZooKeeper keeps its quorum."""
     site.use("streams", "pv")
@@ -40,7 +36,6 @@ def test_update_oldest(site: Deployment) -> None:
         site.wait(600)
         site.serves()
     site.run("validate --old cluster.yaml")
-    install_guard(site)
     start = len(site.history.ready_members)
     site.changes("updated", {})
     check_equal("the ZooKeeper members restart one at a time", set(site.history.ready_members[start:]), {2, 3})
@@ -71,7 +66,7 @@ def updated(site: Deployment) -> Iterator[None]:
     report(summary(writer.stop()))
 
 
-@on(GUARDED)
+@on(Setup(within=GUARDED))
 def test_update_by_apply(site: Deployment) -> None:
     """The released command is killed during a rolling update of the bookies. Today's command finishes it."""
     released = install_latest(site, PRAVEGA_BOOKIES | POLICIES)
@@ -92,7 +87,7 @@ def approve_update(site: Deployment) -> None:
     wait_until("the operator starts the plan", 180, lambda: " ".join(digests()))
 
 
-@on(GUARDED)
+@on(Setup(within=GUARDED))
 def test_update_by_operator(site: Deployment) -> None:
     """The manifests have owner references, because they are rendered from the stored resources."""
     released = site.released_command(LATEST)
@@ -107,7 +102,7 @@ def test_update_by_operator(site: Deployment) -> None:
         wait_ready(site)
 
 
-@on(GUARDED)
+@on(Setup(within=GUARDED))
 def test_update_by_kubectl(site: Deployment) -> None:
     install_latest(site, {})
     with updated(site):

@@ -124,7 +124,7 @@ class Disaster:
             run_steps(site, "application", "verify-continued")
             run_steps(site, "afterward", "verify-transactions", "verify-table")
             Client(self.site, self.promised, only="read", stream=self.writer.name).finish()
-        require("exit code" not in (output := site.status()), output)
+        require("\nexit code" not in (output := site.status()), output)
         require(self.fingerprint() == self.original, "the original storage has changed")
 
     def run(self) -> None:

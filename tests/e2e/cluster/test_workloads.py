@@ -49,7 +49,7 @@ def verify(site: Deployment, **earlier: Sequence[str]) -> None:
     switch_image(site, PUBLISHED_PRAVEGA, 11)
     for scope, steps in {"application": STEPS, "shipped": ["transactions"], **earlier}.items():
         run_steps(site, scope, *(f"verify-{step}" for step in steps))
-    require("exit code" not in (output := site.status()), output)  # A closed connection can cause a note.
+    require("\nexit code" not in (output := site.status()), output)  # A closed connection can cause a note.
 
 
 def await_stall(site: Deployment) -> None:

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import json
 import re
 import subprocess
 import time
@@ -10,6 +11,7 @@ from collections.abc import Iterator
 
 from image_store import Store
 
+from harness import cert_manager
 from harness.cluster import JAVA, Daemon
 from harness.deployment import Deployment
 from harness.monitored import prometheus_of
@@ -38,7 +40,7 @@ def start_tool(site: Deployment, *arguments: object) -> str:
     container = {"name": "fault", "image": "pravega/pravega:0.13.0", "command": ["sh", "-c", script, "fault", *map(str, arguments)],
                  "volumeMounts": [{"name": "classes", "mountPath": "/classes"}]}
     site.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "test-client"}},
-                "spec": {"restartPolicy": "OnFailure", "nodeName": "node-1", "containers": [container],
+                "spec": {"restartPolicy": "OnFailure", "nodeName": site.nodes[0], "containers": [container],
                          "volumes": [{"name": "classes", "configMap": {"name": name}}]}})
     return name
 
@@ -52,14 +54,15 @@ def crashes(site: Deployment) -> Iterator[None]:
     """One container of each component is killed three times. The restart counts lag, so the kills are counted by process ID."""
     kill = r"""for file in $(grep -lszxF "HOSTNAME=$0" /proc/[0-9]*/environ); do
         pid=$(echo $file | cut -d/ -f3)
-        if grep -qsE '^NSpid:.*\s1$' /proc/$pid/status && kill -KILL $pid; then echo $pid; fi
+        if grep -qs "pod$1" /proc/$pid/cgroup && grep -qsE '^NSpid:.*\s1$' /proc/$pid/status && kill -KILL $pid; then echo $pid; fi
     done"""
     killed: dict[str, set[str]] = {next(iter(running(site, component))): set() for component in CONTAINERS}
+    uids = {pod: site.get("pod", pod)["metadata"]["uid"] for pod in killed}
 
     def remaining() -> str:
         for pod, pids in killed.items():
             if len(pids) < 3:
-                pids.update(site.cluster.inside("sh", "-c", kill, pod).split())
+                pids.update(site.cluster.inside("sh", "-c", kill, pod, uids[pod]).split())
         return " ".join(pod for pod, pids in killed.items() if len(pids) < 3)
 
     wait_until("each container has been killed three times", 150, remaining)
@@ -83,10 +86,10 @@ def no_pod_monitors(site: Deployment) -> Iterator[None]:
 @contextlib.contextmanager
 def lost_pods(site: Deployment, **remaining: int) -> Iterator[None]:
     """Leaves this many pods of each component. The node is cordoned, so the replacements stay pending."""
-    site.kubectl("cordon", "node-1")
+    site.kubectl("cordon", site.nodes[0])
     kill_pods(site, *(pod for component, count in remaining.items() for pod in list(running(site, component))[count:]))
     yield
-    site.kubectl("uncordon", "node-1")
+    site.kubectl("uncordon", site.nodes[0])
 
 
 @contextlib.contextmanager
@@ -213,3 +216,25 @@ def held_memory(site: Deployment) -> Iterator[None]:
     yield
     for pid in pids.values():
         hold(pid, 0, 0)
+
+
+def certificate_names(site: Deployment) -> list[str]:
+    return [one["metadata"]["name"] for one in site.objects if one["kind"] == "Certificate"]
+
+
+@contextlib.contextmanager
+def blocked_restarts(site: Deployment) -> Iterator[None]:
+    """No server may restart after the renewal: a ZooKeeper member is lost, and without segment stores no controller is ready."""
+    with lost_pods(site, Zookeeper=2):
+        for name in certificate_names(site):
+            cert_manager.renew(site, name)
+        yield
+
+
+@contextlib.contextmanager
+def missing_issuer(site: Deployment) -> Iterator[None]:
+    """The certificates are due for renewal one second into their 90 days, and their Issuer is gone."""
+    site.kubectl("delete", "issuer", "ca")
+    for name in certificate_names(site):
+        site.kubectl("patch", "certificate", name, "--type=merge", "-p", json.dumps({"spec": {"renewBefore": "2159h59m59s"}}))
+    yield

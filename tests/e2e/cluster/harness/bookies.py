@@ -25,13 +25,13 @@ def schedule_pinned(site: Deployment, pod: str) -> None:
     def unscheduled() -> list[str]:
         return [one["metadata"]["name"] for one in site.pods() if "nodeName" not in one["spec"]]
 
-    node = site.cluster.nodes[-1]
+    node = site.nodes[-1]
     site.kubectl("cordon", node)
     for claim in (f"{volume}-{pod}" for volume in VOLUMES):
-        folder = site.cluster.state / "volumes" / claim
+        folder = site.cluster.state / "volumes" / f"{site.namespace}-{claim}"
         site.cluster.inside("mkdir", folder)
         term = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}]}
-        site.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": claim},
+        site.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": folder.name},
                     "spec": {"capacity": {"storage": "4Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "standard",
                              "claimRef": {"namespace": site.namespace, "name": claim}, "local": {"path": str(folder)},
                              "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}}})

@@ -4,7 +4,9 @@ from __future__ import annotations
 import json
 import os
 import pathlib
+import string
 import subprocess
+from collections.abc import Sequence
 from typing import Any
 
 from harness.outcomes import Failed, report
@@ -63,6 +65,16 @@ class Cluster:
                 subprocess.Popen([K, "--sh", "nsenter", f"--net=/run/netns/{node}", router, "--run-router=false", "--run-service-proxy=false",
                                   "--enable-cni=false", f"--hostname-override={node}", "--service-cluster-ip-range=10.96.0.0/16",
                                   f"--kubeconfig={self.state}/pki/admin.kubeconfig"], stdout=log, stderr=log)
+
+    def prepare_pool(self, nodes: Sequence[str]) -> str:
+        """Makes the nodes look like a new cluster, even if a failed case has changed them. Returns the label that selects them."""
+        selector = f"test/pool={nodes[0]}"
+        for node, letter in zip(nodes, string.ascii_lowercase, strict=False):
+            (self.state / node / "off").unlink(missing_ok=True)
+            self.kubectl("label", "--overwrite", "node", node, selector, f"topology.kubernetes.io/zone=zone-{letter}")
+        self.kubectl("wait", "node", "-l", selector, "--for=condition=Ready", "--timeout=3m")
+        self.kubectl("patch", "node", *nodes, "-p", '{"spec": {"taints": null, "unschedulable": null}}')
+        return selector
 
     def power(self, node: str, on: bool) -> None:
         """Turns the power of a node off or on."""

@@ -6,7 +6,7 @@ import pathlib
 import shlex
 import shutil
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import commands
@@ -23,8 +23,10 @@ commands.PATIENCE = 960  # The pages wait for 15 minutes, and `status` then repo
 class Deployment(Stack):
     """The input is the laptop file of `pravegagen init` until a case replaces it. Each command gets `settings` as --set flags."""
 
-    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, namespace: str) -> None:
+    def __init__(self, cluster: Cluster, pravegagen: pathlib.Path, namespace: str, pool: Sequence[str] = ()) -> None:
         super().__init__(cluster, namespace)
+        self.nodes = list(pool or cluster.nodes)
+        self._node_selector = cluster.prepare_pool(pool) if pool else ""
         self.pravegagen = pravegagen
         self.settings: Settings = {}
         self.input = "cluster.yaml"
@@ -35,9 +37,15 @@ class Deployment(Stack):
         self._shell = commands.Shell(self._home, {"pravegagen": pravegagen, "kubectl": K},
                                      {"KUBECONFIG": str(config), "PRAVEGAGEN_CACHE": str(cluster.state.parent.parent)})
         self.folder: pathlib.Path = self._shell.folder
-        if namespace != "default":
-            cluster.kubectl("create", "namespace", namespace)
+        self.add_namespace(namespace)
         self.types(f"kubectl config set-context --current --namespace={namespace}\npravegagen init >cluster.yaml\n")
+
+    def add_namespace(self, name: str) -> None:
+        """The pods of the namespace run only on the nodes of this deployment."""
+        if name != "default":
+            self.cluster.kubectl("create", "namespace", name)
+        if self._node_selector:
+            self.cluster.kubectl("annotate", "namespace", name, f"scheduler.alpha.kubernetes.io/node-selector={self._node_selector}")
 
     def use(self, namespace: str, name: str = "pravega") -> None:
         """Selects the PravegaCluster that the commands of a page create."""

@@ -18,7 +18,7 @@ def delete_one_pod_of_each_server(site: Deployment) -> None:
 
 def busiest_node(site: Deployment) -> str:
     """The first node is excluded, because it runs the clients."""
-    return max(site.cluster.nodes[1:], key=[pod["spec"]["nodeName"] for pod in site.pods()].count)
+    return max(site.nodes[1:], key=[pod["spec"]["nodeName"] for pod in site.pods()].count)
 
 
 def restart_all_nodes(site: Deployment) -> None:
@@ -28,7 +28,7 @@ def restart_all_nodes(site: Deployment) -> None:
 
     before = running()
     for on in (False, True):
-        for node in site.cluster.nodes:
+        for node in site.nodes:
             site.cluster.power(node, on)
         time.sleep(5)
     wait_until("the kubelets miss their containers", 180, lambda: "\n".join(before & running()))
@@ -47,11 +47,11 @@ def frozen(site: Deployment, pod: str) -> Iterator[None]:
 @contextlib.contextmanager
 def pending(site: Deployment, pod: str, taint: str = "dedicated") -> Iterator[None]:
     """Only a pod with a toleration can be scheduled meanwhile."""
-    site.kubectl("taint", "nodes", "--all", f"{taint}=x:NoSchedule")
+    site.kubectl("taint", "nodes", *site.nodes, f"{taint}=x:NoSchedule")
     site.kubectl("delete", "pod", pod)
     wait_until(f"{pod} is unschedulable", 60, lambda: "" if "Unschedulable" in site.kubectl("get", "pods", "-o", "json") else "not yet")
     yield
-    site.kubectl("taint", "nodes", "--all", f"{taint}-")
+    site.kubectl("taint", "nodes", *site.nodes, f"{taint}-")
 
 
 def lose_volume(site: Deployment, claim: str) -> None:

@@ -40,7 +40,7 @@ def apply_combination(site: Deployment, combination: str, settings: Settings) ->
         site.apply({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": storage_class}, "provisioner": "test/folder"})
     site.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "long-term-storage"},
                 "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "50Gi"}}}})
-    site.settings.update(settings)
+    site.settings |= {"*.metadata.namespace": site.namespace, **settings}
     site.apply_manifests()
 
 

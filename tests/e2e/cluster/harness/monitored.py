@@ -35,9 +35,9 @@ MONITORED: Settings = {
 
 
 def use_monitored_input(site: Deployment, settings: Settings) -> None:
-    site.use("streams", "pv")
+    site.use(site.namespace, "pv")
     shutil.copy(ROOT / "golden/hardened/monitoring/input.yaml", site.folder / "cluster.yaml")
-    site.settings = MONITORED | settings
+    site.settings = {"*.metadata.namespace": site.namespace, **MONITORED, **settings}
     site.render()
 
 

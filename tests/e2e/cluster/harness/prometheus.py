@@ -1,6 +1,7 @@
 """Runs Prometheus next to the control plane, with the rendered PodMonitors and PrometheusRules."""
 from __future__ import annotations
 
+import itertools
 import json
 import re
 import shutil
@@ -11,8 +12,7 @@ from collections.abc import Callable, Sequence
 from harness.cluster import NODES, Cluster, Daemon, Object, path_of
 from harness.outcomes import Failed, wait_until
 
-ADDRESS = "127.0.0.1:9090"
-STATE_METRICS_PORT = 8080
+PORTS = itertools.count(19090)  # Cases that run side by side have their own Prometheus.
 INTERVAL = 5  # seconds between scrapes and between rule evaluations
 SPEEDUP = 20  # The "fast" rules wait 45 seconds instead of 15 minutes.
 GRACE_PERIOD = r"(?<= < )900$"  # Critical alerts are suppressed for this many seconds after a workload is created.
@@ -62,10 +62,12 @@ class Prometheus:
 
     def __init__(self, cluster: Cluster, objects: list[Object], extra_jobs: Sequence[Object] = ()) -> None:
         self._cluster = cluster
+        port, self._state_metrics_port = next(PORTS), next(PORTS)
+        self.address = f"127.0.0.1:{port}"
         self._extra_jobs = extra_jobs
         self._kubeconfig = str(cluster.state / "pki/admin.kubeconfig")
         self._monitors = [one for one in objects if one["kind"] == "PodMonitor"]
-        self.directory = cluster.state.parent / "prometheus"
+        self.directory = cluster.state.parent / f"prometheus-{port}"
         self.rules = {rule["alert"]: rule for one in objects if one["kind"] == "PrometheusRule"
                       for group in one["spec"]["groups"] for rule in group["rules"]}
         shutil.rmtree(self.directory, ignore_errors=True)
@@ -76,9 +78,9 @@ class Prometheus:
         self._configure(self._monitors)
         self.start_state_metrics()
         # A series without a staleness marker lives for the lookback delta, which must shrink with the rules.
-        Daemon(cluster, "prometheus", path_of("prometheus"), f"--config.file={self.directory}/prometheus.yaml", "--web.enable-lifecycle",
-               f"--storage.tsdb.path={self.directory}/data", f"--web.listen-address={ADDRESS}", f"--query.lookback-delta={4 * INTERVAL}s")
-        cluster.inside("curl", "-fsS", "--retry", 30, "--retry-delay", 1, "--retry-all-errors", f"http://{ADDRESS}/-/ready")
+        Daemon(cluster, self.directory.name, path_of("prometheus"), f"--config.file={self.directory}/prometheus.yaml", "--web.enable-lifecycle",
+               f"--storage.tsdb.path={self.directory}/data", f"--web.listen-address={self.address}", f"--query.lookback-delta={4 * INTERVAL}s")
+        cluster.inside("curl", "-fsS", "--retry", 30, "--retry-delay", 1, "--retry-all-errors", f"http://{self.address}/-/ready")
         wait_until("Prometheus scrapes Kubernetes", 60, lambda: "" if self.query("min(up) == 1 and count(up) >= 3") else str(self.query("up")))
         self.started = time.time()
 
@@ -90,7 +92,7 @@ class Prometheus:
                    "metric_relabel_configs": [{"action": "keep", "source_labels": ["__name__"],
                                                "regex": "kubelet_volume_stats_.*|container_(cpu|memory)_.*"}]}
         jobs = [{"job_name": "kubelet", **kubelet}, {"job_name": "cadvisor", "metrics_path": "/metrics/cadvisor", **kubelet},
-                {"job_name": "kube-state-metrics", "honor_labels": True, "static_configs": [{"targets": [f"127.0.0.1:{STATE_METRICS_PORT}"]}]},
+                {"job_name": "kube-state-metrics", "honor_labels": True, "static_configs": [{"targets": [f"127.0.0.1:{self._state_metrics_port}"]}]},
                 *(pod_scrape_config(monitor, self._kubeconfig) for monitor in monitors), *self._extra_jobs]
         intervals = dict.fromkeys(("scrape_interval", "scrape_timeout", "evaluation_interval"), f"{INTERVAL}s")
         config = {"global": intervals, "rule_files": ["rules.yaml"], "scrape_configs": jobs}
@@ -98,15 +100,15 @@ class Prometheus:
 
     def select_pod_monitors(self, selected: bool) -> None:
         self._configure(self._monitors if selected else [])
-        self._cluster.inside("curl", "-fsS", "-X", "POST", f"http://{ADDRESS}/-/reload")
+        self._cluster.inside("curl", "-fsS", "-X", "POST", f"http://{self.address}/-/reload")
 
     def start_state_metrics(self) -> None:
-        self.state_metrics = Daemon(self._cluster, "state-metrics", sys.executable, NODES / "state_metrics.py", STATE_METRICS_PORT,
+        self.state_metrics = Daemon(self._cluster, "state-metrics", sys.executable, NODES / "state_metrics.py", self._state_metrics_port,
                                     self._cluster.state / "pki")
 
     def _request(self, path: str, **parameters: object) -> list[Object]:
         form = [word for name, value in parameters.items() for word in ("--data-urlencode", f"{name}={value}")]
-        return list(json.loads(self._cluster.inside("curl", "-sS", "--fail-with-body", *form, f"http://{ADDRESS}/api/v1/{path}"))["data"]["result"])
+        return list(json.loads(self._cluster.inside("curl", "-sS", "--fail-with-body", *form, f"http://{self.address}/api/v1/{path}"))["data"]["result"])
 
     def query(self, expression: str) -> list[Object]:
         return self._request("query", query=expression)

@@ -48,7 +48,7 @@ class Sampler:
                      "volumeMounts": [{"name": "sampler", "mountPath": "/sampler"}]}
         labels = {"app": "test-client", "app.kubernetes.io/component": "bookie-copies"}  # The NetworkPolicy admits the second label.
         site.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "sampler", "labels": labels},
-                    "spec": {"nodeName": "node-1", "containers": [container], "volumes": [{"name": "sampler", "configMap": {"name": "sampler"}}]}})
+                    "spec": {"nodeName": site.nodes[0], "containers": [container], "volumes": [{"name": "sampler", "configMap": {"name": "sampler"}}]}})
         wait_until("the sampler runs", 120, lambda: "" if self.samples() else site.log("sampler")[-2000:] or "no output")
 
     def samples(self) -> list[Sample]:

@@ -30,15 +30,18 @@ class Setup:
     at_once: int = 1  # If this is more than 1, the cases run side by side in their own namespaces.
     prepare: Callable[[Deployment], object] = lambda _: None  # It changes the whole cluster, before the first case.
     policies: bool = False  # If this is true, the nodes enforce NetworkPolicies.
-    namespace: str = "default"
+    namespace: str = ""  # The default is `default`, or the name of the case if it runs beside others.
     domain: str = "cluster.local"
     memory_gib: int = 12
+    within: Setup | None = None  # The nodes join the cluster of that Setup, and run only the pods of this one.
 
 
 def on(setup: Setup, install: Callable[[Deployment], object] | None = None, consumes: bool = False, namespace: str = "") -> Any:
     """Marks a case. Side by side, the cases with the same `install` share its deployment. A case that consumes it leaves it unusable."""
-    is_shared = setup.install or install
-    return pytest.mark.on.with_args(setup=setup, install=install, consumes=consumes or not is_shared, namespace=namespace)
+    consumes = consumes or not (setup.install or install)
+    if setup.within:
+        return pytest.mark.on.with_args(setup=setup.within, install=setup.install, consumes=consumes, namespace=setup.namespace, nodes=setup.nodes)
+    return pytest.mark.on.with_args(setup=setup, install=install, consumes=consumes, namespace=namespace, nodes=0)
 
 
 def marks_of(item: pytest.Function) -> Mapping[str, Any]:
@@ -113,13 +116,15 @@ class Runner:
 
     def _start(self, setup: Setup, first: pytest.Function) -> None:
         self.close()
-        cluster = Cluster(setup.nodes, setup.domain, setup.memory_gib)
-        pool = concurrent.futures.ThreadPoolExecutor(setup.at_once)
-        self._cleanup.callback(pool.shutdown, cancel_futures=True)  # Running cases fail when their cluster has ended.
+        chains = self._chains_from(first) if setup.at_once > 1 else []
+        own_nodes = [marks_of(chain[0])["nodes"] for chain in chains]
+        cluster = Cluster(setup.nodes + sum(own_nodes), setup.domain, setup.memory_gib)
+        threads = concurrent.futures.ThreadPoolExecutor(setup.at_once)
+        self._cleanup.callback(threads.shutdown, cancel_futures=True)  # Running cases fail when their cluster has ended.
         self._cleanup.callback(cluster.close)
         if self._logs:
             self._cleanup.callback(keep_logs, cluster, self._logs / name_of(first))
-        self._site = Deployment(cluster, self._pravegagen, setup.namespace)
+        self._site = Deployment(cluster, self._pravegagen, setup.namespace or "default")
         with described_failure(self._site):
             if setup.policies:
                 cluster.enforce_policies()
@@ -127,24 +132,29 @@ class Runner:
             if setup.install:
                 setup.install(self._site)
         self._setup = setup
-        if setup.at_once > 1:
-            group = list(itertools.takewhile(lambda item: marks_of(item).get("setup") is setup, self._items[self._items.index(first):]))
-            self._results = {item: concurrent.futures.Future() for item in group}
-            chains = collections.defaultdict(list)
-            for item in group:
-                chains[marks_of(item)["install"] or item].append(item)
-            for chain in chains.values():
-                pool.submit(self._run_chain, chain, cluster)
+        self._results = {item: concurrent.futures.Future() for chain in chains for item in chain}
+        shared_pool = cluster.nodes[:setup.nodes] if any(own_nodes) else []
+        spare_nodes = iter(cluster.nodes[setup.nodes:])
+        for chain, count in zip(chains, own_nodes, strict=True):
+            threads.submit(self._run_chain, chain, cluster, list(itertools.islice(spare_nodes, count)) or shared_pool)
 
-    def _run_chain(self, items: list[pytest.Function], cluster: Cluster) -> None:
-        """Runs cases that share a deployment, beside other chains."""
+    def _chains_from(self, first: pytest.Function) -> list[list[pytest.Function]]:
+        """Groups the cases that share the cluster of this one by their deployment."""
+        setup = marks_of(first)["setup"]
+        chains = collections.defaultdict(list)
+        for item in itertools.takewhile(lambda item: marks_of(item).get("setup") is setup, self._items[self._items.index(first):]):
+            chains[marks_of(item)["install"] or item].append(item)
+        return list(chains.values())
+
+    def _run_chain(self, items: list[pytest.Function], cluster: Cluster, pool: Sequence[str]) -> None:
+        """Runs cases that share a deployment, beside other chains. Without a pool, their pods can use every node."""
         site = None
         for item in items:
             marks, result = marks_of(item), self._results[item]
             threading.current_thread().name = name_of(item)
             try:
                 if site is None:
-                    site = Deployment(cluster, self._pravegagen, marks["namespace"] or name_of(item))
+                    site = Deployment(cluster, self._pravegagen, marks["namespace"] or name_of(item), pool)
                     if marks["install"]:
                         with described_failure(site):
                             marks["install"](site)

@@ -30,7 +30,7 @@ def import_image(cluster: Cluster, name: str, node: str = "node-1") -> None:
 
 
 def import_shipped_pravega(site: Deployment) -> None:
-    for node in site.cluster.nodes:
+    for node in site.nodes:
         import_image(site.cluster, "pravega-java17", node)
 
 

@@ -19,6 +19,7 @@ from harness.pod_history import Pod, PodHistory
 class Stack:
     def __init__(self, cluster: Cluster, namespace: str, name: str = "pravega") -> None:
         self.cluster = cluster
+        self.nodes = cluster.nodes  # The nodes that run the pods. Cases may stop all but the first one, which runs the clients.
         self.written = 0
         self.variables: dict[str, str] = {}  # The environment of the clients.
         self.trusts = ""  # Clients use TLS if this is the name of a Secret with the key ca.crt.
@@ -152,7 +153,7 @@ class Stack:
                      "volumeMounts": [{"name": "trust", "mountPath": "/trust"}]}
         volume = {"name": "trust", "secret": {"secretName": self.trusts or "none", "optional": True}}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "test-client"}},
-               "spec": {"restartPolicy": "Never", "nodeName": "node-1", "containers": [container], "volumes": [volume]}}
+               "spec": {"restartPolicy": "Never", "nodeName": self.nodes[0], "containers": [container], "volumes": [volume]}}
         self.kubectl("create", "-f", "-", text=json.dumps(pod))
         return name
 

@@ -1,4 +1,4 @@
-"""Volumes that enforce a size, on a cluster with one node."""
+"""Volumes that enforce a size, for a deployment with one node."""
 from __future__ import annotations
 
 import functools
@@ -26,7 +26,7 @@ class Volumes:
 
     def __init__(self, site: Deployment) -> None:
         self._site = site
-        self._kubelet = int(site.cluster.inside("pgrep", "-x", "kubelet"))
+        self._kubelet = int(site.cluster.inside("pgrep", "-f", f"^[^ ]*kubelet .*--hostname-override={site.nodes[0]} "))
         self.paths: dict[str, str] = {}  # The directory of each PVC.
 
     def on_node(self, *command: object) -> str:
@@ -36,7 +36,8 @@ class Volumes:
         """Returns the declared size of each PVC."""
         self._site.apply(*claims_of(self._site.objects))
         self._site.kubectl("wait", "pvc", "--all", "--for=jsonpath={.status.phase}=Bound", "--timeout=3m")
-        specs = {volume["spec"]["claimRef"]["name"]: volume["spec"] for volume in self._site.get("pv")["items"]}
+        volumes = (volume["spec"] for volume in self._site.get("pv")["items"])
+        specs = {spec["claimRef"]["name"]: spec for spec in volumes if spec["claimRef"]["namespace"] == self._site.namespace}
         self.paths = {claim: spec["local"]["path"] for claim, spec in specs.items()}
         return {claim: spec["capacity"]["storage"].rstrip("i") for claim, spec in specs.items()}
 

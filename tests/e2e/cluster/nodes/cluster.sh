@@ -68,7 +68,7 @@ run apiserver kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address
   --tls-cert-file="$pki/apiserver.crt" --tls-private-key-file="$pki/apiserver.key" \
   --kubelet-preferred-address-types=InternalIP --kubelet-client-certificate="$pki/admin.crt" --kubelet-client-key="$pki/admin.key" \
   --service-account-issuer="https://kubernetes.default.svc.$domain" --service-account-key-file="$pki/sa.pub" \
-  --service-account-signing-key-file="$pki/sa.key" --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction \
+  --service-account-signing-key-file="$pki/sa.key" --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction,PodNodeSelector \
   --requestheader-client-ca-file="$pki/ca.crt" --requestheader-allowed-names=aggregator --requestheader-username-headers=X-Remote-User \
   --requestheader-group-headers=X-Remote-Group --proxy-client-cert-file="$pki/aggregator.crt" --proxy-client-key-file="$pki/aggregator.key" \
   --allow-privileged=true --profiling=false \

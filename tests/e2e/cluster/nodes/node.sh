@@ -25,9 +25,13 @@ labels=()
 if [[ ! -d $own/lib/containerd ]]; then
   # At the first start only: a kubelet would put these back over the zone that a case has given the node since.
   labels=("--node-labels=topology.kubernetes.io/zone=zone-${letters:n-1:1},topology.kubernetes.io/region=region-1")
-  # Layers never change, so that links to them do (as long as both names lie in one mount); the databases do change.
-  cp -al "$files/images" "$own/lib/containerd"
-  find "$own/lib/containerd" -name '*.db' -exec cp {} {}.own \; -exec mv {}.own {} \;
+  # Only the databases change. Each unpacked layer is one symbolic link, because deleting thousands of directories for each node is slow.
+  store=$own/lib/containerd overlay=io.containerd.snapshotter.v1.overlayfs
+  mkdir -p "$store/$overlay/snapshots"
+  cp -al "$files/images/io.containerd.content.v1.content" "$store"
+  cp -a "$files/images/io.containerd.metadata.v1.bolt" "$store"
+  cp "$files/images/$overlay/metadata.db" "$store/$overlay"
+  ln -s "$files/images/$overlay/snapshots"/* "$store/$overlay/snapshots"
 fi
 
 own_cgroups
