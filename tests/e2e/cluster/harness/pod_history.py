@@ -119,6 +119,8 @@ class PodHistory:
 
     def _follow(self) -> None:
         for line in self._watch.stdout or ():
+            if not line.endswith("\n"):  # The cluster has ended in the middle of an event.
+                return
             event = json.loads(line)
             manifest = event["object"]
             pod = self._pods.setdefault(manifest["metadata"]["uid"], Pod(self._cluster, manifest))
