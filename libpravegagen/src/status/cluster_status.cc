@@ -249,13 +249,18 @@ class Judge {
     const Component servers = queried_component(out_.cluster);
     const auto total = std::ranges::find(out_.components, servers, &ComponentStatus::component);
     if (total == out_.components.end()) return;
-    for (const Finding& finding : out_.findings) {
+    const auto is_cause = [&](const Finding& finding) {
       const std::string& reason = finding.trouble.reason;
       const bool is_storage_full =
           servers == Component::segment_store && reason == "VolumeFull" && finding.trouble.weight == Weight::blocks;
-      const bool has_too_few_servers = reason == "NoQuorum" || reason == "SeveralLeaders" || reason == "TooFewWritableBookies";
-      if (!has_too_few_servers && !reason.starts_with("SegmentContainer") && !is_storage_full) continue;
-      out_.writes = {false, reason, finding.object + ": " + finding.trouble.message};
+      return is_storage_full || reason == "NoQuorum" || reason == "SeveralLeaders" || reason == "TooFewWritableBookies";
+    };
+    // Segment containers also fail as a consequence of those causes.
+    const auto is_about_containers = [](const Finding& finding) { return finding.trouble.reason.starts_with("SegmentContainer"); };
+    auto obstacle = std::ranges::find_if(out_.findings, is_cause);
+    if (obstacle == out_.findings.end()) obstacle = std::ranges::find_if(out_.findings, is_about_containers);
+    if (obstacle != out_.findings.end()) {
+      out_.writes = {false, obstacle->trouble.reason, obstacle->object + ": " + obstacle->trouble.message};
       return;
     }
     if (total->ready == 0 || (servers == Component::zookeeper && total->ready * 2 <= total->wanted)) {

@@ -1,5 +1,7 @@
 """The operator reports what the servers say, and acts on it."""
 
+from unittest import mock
+
 from client import check_schema
 from cluster.objects import PVC, at, has_condition
 from cluster.resources import BK, PV, ZK, resource
@@ -32,6 +34,14 @@ class ServingTest(OperatorCase):
             self.cluster.impaired_pods = {}
             self.run_for(30)
             self.assertEqual([self.statuses(key) for key in (ZK, BK, PV)], [["True", "True", "False"]] * 3)
+
+    def test_cause_precedes_the_segment_containers(self):
+        self.install()
+        self.cluster.impaired_pods = dict.fromkeys(("bk-bookie-0", "bk-bookie-1", "bk-bookie-2"), FOREVER)
+        failures = "WARN i.p.s.s.h.ZKSegmentContainerMonitor - Starting container 1 failed: {}\n" * 2
+        with mock.patch("cluster.queries.store_log", return_value=failures):
+            self.run_for(70)
+        self.assertEqual(self.condition(PV, "Serving")["reason"], "TooFewWritableBookies")
 
     def is_idle_after(self, seconds):
         self.cluster.seconds += seconds
