@@ -73,7 +73,8 @@ def google(site: Deployment, *jvm_options: str) -> Settings:
 
 
 def start_nfs(site: Deployment) -> pathlib.Path:
-    """Returns the exported directory, which belongs to root."""
+    """Returns the exported directory, which belongs to root. A cluster has one NFS server, so this replaces that of a failed case."""
+    site.cluster.inside("sh", "-c", "while pkill -KILL -x 'ganesha.nfsd|rpcbind'; do sleep 0.2; done")
     site.cluster.inside("ip", "address", "replace", f"{SECOND_ADDRESS}/24", "dev", "switch")
     start_server(site, "nfs", 2049, site.directory("storage"))
     return site.directory("storage") / "export"
