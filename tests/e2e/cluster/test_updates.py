@@ -72,7 +72,7 @@ def test_update_by_apply(site: Deployment) -> None:
     released = install_latest(site, PRAVEGA_BOOKIES | POLICIES)
     with updated(site):
         site.settings[f"{BK}.annotations"] = {"example.com/revision": "2"}
-        site.kill_apply("Pods up-to-date: 1 of", program=released)
+        site.kill_apply(f"Pod/{BOOKIE}-1 is not ready", program=released)
         site.run("apply --yes")
         site.matches_input()
 
