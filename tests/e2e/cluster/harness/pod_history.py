@@ -25,6 +25,7 @@ class Pod:
     manifest: Any
     gone: bool = False
     restarts: int = 0
+    exit_code: int | None = None  # Of the main container's latest run. The status loses it when the kubelet removes that container.
     deleted_at: float = 0.0
     stopped_at: float = 0.0
 
@@ -126,6 +127,8 @@ class PodHistory:
             pod = self._pods.setdefault(manifest["metadata"]["uid"], Pod(self._cluster, manifest))
             pod.manifest = manifest
             pod.keep_logs()
+            if ended := pod.status["state"].get("terminated") or pod.status.get("lastState", {}).get("terminated"):
+                pod.exit_code = ended["exitCode"]
             if "deletionTimestamp" in manifest["metadata"]:
                 pod.deleted_at = pod.deleted_at or time.monotonic()
                 if "terminated" in pod.status["state"] or event["type"] == "DELETED":

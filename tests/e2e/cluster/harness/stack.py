@@ -122,8 +122,7 @@ class Stack:
     def await_installation(self) -> None:
         """With Pravega's image, a new bookie exits with code 0 if another one has just created the metadata. Nothing else may restart."""
         def lost_race(pod: Pod) -> bool:
-            exit_code = pod.status.get("lastState", {}).get("terminated", {}).get("exitCode")
-            return "pravega/bookkeeper" in pod.container["image"] and (pod.restarts, exit_code) == (1, 0)
+            return "pravega/bookkeeper" in pod.container["image"] and (pod.restarts, pod.exit_code) == (1, 0)
 
         self.wait(600)
         crashed = [pod.name for pod in self.history.all() if pod.is_server and self.restarts_of(pod) and not lost_race(pod)]
