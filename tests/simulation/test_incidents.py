@@ -263,3 +263,9 @@ class ScriptTest(CommandIncidents, unittest.TestCase):
         run_get = kubectl.Call.run_get
         with mock.patch.object(kubectl.Call, "run_get", forbid_list):
             self.assertEqual(self.driver.tear_down(self.world, False).state, "done")
+
+
+class JsonCommandsTest(ScenarioCase, unittest.TestCase):
+    executor = "json"
+
+    test_teardown_rejects_a_half_added_ledger_volume = CommandIncidents.test_teardown_rejects_a_half_added_ledger_volume

@@ -23,12 +23,24 @@ void append_actions(std::string& out, std::string_view head, const std::vector<A
 
 using FunctionCache = std::map<std::string, std::string>;  // The definitions for each result of Printer::called().
 
+// Returns the lines with which a teardown looks for an unfinished change before it stops anything.
+std::string teardown_checks(const Stages& stages, bash::Printer& printer) {
+  std::string out;
+  for (const Expected& one : stages.expected) {
+    if (!one.claim_labels.is_null()) out += printer.command(one) + "\n";
+  }
+  return out;
+}
+
+bool is_first(const Action& action, const Stages& stages) { return &action == stages.stages.front().actions.data(); }
+
 // Each command includes the functions that it calls, so that a program can run it alone.
 Value value_of(const std::vector<Action>& actions, const Stages& stages, FunctionCache& cache) {
   Value::List out;
   for (const Action& action : actions) {
     bash::Printer printer;
-    const std::string command = printer.command(action);
+    std::string command = is_first(action, stages) ? teardown_checks(stages, printer) : "";
+    command += printer.command(action);
     std::string& functions = cache[printer.called()];
     if (functions.empty()) functions = printer.functions();
     Value one = action_value(action);
