@@ -2231,9 +2231,9 @@ spec:
         severity: critical
     - alert: ZookeeperElections
       annotations:
-        description: "{{ $labels.pod }} took part in {{ printf \"%.0f\" $value }} leader elections in the last hour. ZooKeeper accepts no writes during an election. Common causes are slow disks, long JVM pauses and network problems between the members."
+        description: "{{ $labels.pod }} rejoined a leader {{ printf \"%.0f\" $value }} times in the last hour. ZooKeeper accepts no writes during an election. Common causes are slow disks, long JVM pauses and network problems between the members."
         summary: ZooKeeper zk has frequent leader elections
-      expr: max by (pod) (increase(looking_count{namespace="streams",pod=~"zk-[0-9]+"}[1h])) > 5
+      expr: max by (pod) (increase(follower_sync_time_count{namespace="streams",pod=~"zk-[0-9]+"}[1h])) > 5
       labels:
         namespace: streams
         severity: warning

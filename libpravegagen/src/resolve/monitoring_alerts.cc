@@ -67,9 +67,10 @@ constexpr AlertRow kZookeeper[] = {
      "ZooKeeper [[cluster]] has no leader",
      "ZooKeeper members are running but have not elected a leader, so all writes to ZooKeeper fail. Check that the members can connect to "
      "each other on the quorum and leader election ports."},
-    {"ZookeeperElections", "max by (pod) (increase(looking_count{[[series]]}[1h])) > 5", "", kWarning,
+    // Only completed elections count. A member repeats its election every four seconds while DNS has cached the absence of a new leader.
+    {"ZookeeperElections", "max by (pod) (increase(follower_sync_time_count{[[series]]}[1h])) > 5", "", kWarning,
      "ZooKeeper [[cluster]] has frequent leader elections",
-     "{{ $labels.pod }} took part in {{ printf \"%.0f\" $value }} leader elections in the last hour. ZooKeeper accepts no writes during an "
+     "{{ $labels.pod }} rejoined a leader {{ printf \"%.0f\" $value }} times in the last hour. ZooKeeper accepts no writes during an "
      "election. Common causes are slow disks, long JVM pauses and network problems between the members."},
     {"ZookeeperSlowDisk", "max by (pod) (rate(fsynctime_sum{[[series]]}[5m]) / rate(fsynctime_count{[[series]]}[5m])) > 100", "15m",
      kWarning, "The disk of {{ $labels.pod }} is slow",

@@ -41,7 +41,7 @@ healthy:
   kubelet_volume_stats_capacity_bytes{namespace="streams",persistentvolumeclaim="pv-tier2",node="a"}: 100000x180
   synced_followers{namespace="streams",pod="zk-1"}: 2x180
   leader_uptime{namespace="streams",pod="zk-1"}: 0+60000x180
-  looking_count{namespace="streams",pod="zk-0"}: 1x60 2x120
+  follower_sync_time_count{namespace="streams",pod="zk-0"}: 1x60 2x120
   fsynctime_sum{namespace="streams",pod="zk-0"}: 0+600x180
   fsynctime_count{namespace="streams",pod="zk-0"}: 0+60x180
   outstanding_requests{namespace="streams",pod="zk-0"}: 200x180
@@ -92,9 +92,13 @@ cases:
     at: 65m
     fires: {ZookeeperNoLeader: [{}]}
   - name: one election follows the other
-    change: {'looking_count{namespace="streams",pod="zk-0"}': 1x60 1+1x120}
+    change: {'follower_sync_time_count{namespace="streams",pod="zk-0"}': 1x60 1+1x120}
     at: 75m
     fires: {ZookeeperElections: [{labels: {pod: zk-0}, values: {'printf "%.0f" $value': 14}}]}
+  - name: a member repeats one election until DNS knows the leader
+    change: {'looking_count{namespace="streams",pod="zk-0"}': 1x60 8x120}
+    at: 75m
+    fires: {}
   - name: ZooKeeper waits for its disk
     change: {'fsynctime_sum{namespace="streams",pod="zk-0"}': 0+12000x180}
     at: 30m
