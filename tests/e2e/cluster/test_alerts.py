@@ -38,11 +38,6 @@ SCENARIOS = {
               "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
         Fault("the size Job fails", alert_faults.failed_size_job, "ZookeeperSizeNotWritten"),
         Fault("memory is nearly exhausted", alert_faults.held_memory, each("HeapNearlyFull", "MemoryNearLimit"))),
-    "storage": (
-        Fault("long-term storage grows", partial(alert_faults.filled, percent=60, claims=alert_faults.LONG_TERM_STORAGE), "LongTermStorageFullSoon"),
-        Fault("long-term storage is full", alert_faults.full_storage,
-              "LongTermStorageFilling LongTermStorageFull LongTermStorageFails SegmentStoreThrottled SegmentStoreCacheNearlyFull",
-              "SegmentContainersMissing SegmentStoreRestarting")),
     "disks": (
         Fault("ZooKeeper's disks are slow", alert_faults.slow_disks, "ZookeeperSlowDisk ZookeeperRequestsQueue"),
         # The remaining bookies are too few for a new ledger, so a segment container fails at its next write.
@@ -50,10 +45,12 @@ SCENARIOS = {
               partial(alert_faults.filled, percent=95, claims="ledger-bk-bookie-0 ledger-1-bk-bookie-0 ledger-bk-bookie-1 ledger-1-bk-bookie-1"),
               "BookieLedgerDiskFilling BookieLedgerDirectoryFull BookieReadOnly BookieTooFewWritable",
               "SegmentContainersMissing SegmentStoreMissing SegmentStoreDrainBlocked SegmentStoreNone SegmentStoreRestarting")),
+    "elections": (
+        # Consecutive elections can outlast a controller's session. The controller is then not ready until it has restarted its services,
+        # for which it needs the segment containers that "outage" stops.
+        Fault("ZooKeeper's leaders pause repeatedly", alert_faults.elections, "ZookeeperElections", "ControllerMissing ControllerDrainBlocked"),),
     "outage": (
         Fault("the log of a segment container is disabled", alert_faults.disabled_log, "SegmentContainerOffline SegmentContainersMissing", masked=True),
-        # Consecutive elections can outlast a controller's session. The controller is then not ready until it has restarted its services.
-        Fault("ZooKeeper's leaders pause repeatedly", alert_faults.elections, "ZookeeperElections", "ControllerMissing ControllerDrainBlocked"),
         Fault("one pod of each component is lost", partial(alert_faults.lost_pods, Zookeeper=2, Bookie=3, SegmentStore=1, Controller=1),
               f"{each('Missing', 'DrainBlocked')} ZookeeperFollowersBehind", "BookieUnderReplicated"),
         Fault("all controllers are lost", partial(alert_faults.lost_pods, Controller=0), "ControllerNone ControllerUnscraped"),
@@ -66,6 +63,12 @@ SCENARIOS = {
         Fault("AutoRecovery is lost", partial(alert_faults.lost_pods, AutoRecovery=0), "AutoRecoveryMissing AutoRecoveryUnscraped"),
         Fault("ZooKeeper is partitioned", alert_faults.partition, "ZookeeperNoLeader"),
         Fault("one ZooKeeper member is left", partial(alert_faults.lost_pods, Zookeeper=1), "ZookeeperNoMajority")),
+    # This scenario comes last, because it leaves data on the bookies. Their compaction would free the volumes that "disks" fills.
+    "storage": (
+        Fault("long-term storage grows", partial(alert_faults.filled, percent=60, claims=alert_faults.LONG_TERM_STORAGE), "LongTermStorageFullSoon"),
+        Fault("long-term storage is full", alert_faults.full_storage,
+              "LongTermStorageFilling LongTermStorageFull LongTermStorageFails SegmentStoreThrottled SegmentStoreCacheNearlyFull",
+              "SegmentContainersMissing SegmentStoreRestarting")),
 }
 CERTIFICATE_SCENARIO = (
     Fault("certificates are renewed while replicas are unavailable", alert_faults.blocked_restarts,
