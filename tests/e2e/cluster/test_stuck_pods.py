@@ -76,6 +76,12 @@ def test_lost_node(site: Deployment) -> None:
         site.survives(change)
 
 
+def expect_refused_teardown_script(site: Deployment) -> None:
+    output = site.types(f"{site.command('teardown -o script')} >script.sh\nbash script.sh --yes pravega || echo failed\n")
+    require("PVG1921" in output and output.endswith("failed\n"), output)
+    time.sleep(10)  # A PVC disappears some seconds after its pod.
+
+
 @on(PINNED, consumes=True)
 def test_deleted_claims(site: Deployment) -> None:
     """Only their pods protect these PVCs, so neither a restart nor a teardown may stop a bookie."""
@@ -90,9 +96,7 @@ def test_deleted_claims(site: Deployment) -> None:
         site.recovers()
     # The script is written without the live state, so it stops Pravega before it reaches the bookies.
     before = site.uids("pods,pvc", BOOKIE)
-    output = site.types(f"{site.command('teardown -o script')} >script.sh\nbash script.sh --yes pravega || echo failed\n")
-    require("PVG1921" in output and output.endswith("failed\n"), output)
-    time.sleep(10)
+    expect_refused_teardown_script(site)
     require(site.uids("pods,pvc", BOOKIE) == before, "the script has removed a bookie or a PVC")
 
 
@@ -125,6 +129,16 @@ def test_replace_pending_bookie(site: Deployment) -> None:
         site.run(f"apply --yes --timeout=10m --replace={BOOKIE}-1")
         require(len(before - site.uids("pvc")) == len(VOLUMES), "exactly one bookie must have new PVCs")
     site.serves()
+
+
+@on(ONE_NODE, consumes=True)
+def test_all_claims_deleted(site: Deployment) -> None:
+    """The PVCs of ZooKeeper and of long-term storage are Terminating too, and a teardown keeps each of them."""
+    before = site.uids("pvc")
+    site.kubectl("delete", "pvc", "--all", "--wait=false")
+    site.expect_failure("teardown --apply --yes", 1, "PVG1921")
+    expect_refused_teardown_script(site)
+    check_equal("no PVC is gone", site.uids("pvc"), before)
 
 
 @on(Setup(4))
