@@ -136,14 +136,10 @@ def test_out_of_memory(site: Deployment) -> None:
                                  "containers": [{"name": "shell", "image": "zookeeper:3.9.6", "command": ["sleep", "3600"],
                                                  "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]}
     install_standalone(site, fields)
-
-    def exit_code() -> object:
-        statuses = site.get("pod", "zookeeper-0")["status"]["containerStatuses"]
-        return next(one for one in statuses if one["name"] == "zookeeper")["lastState"].get("terminated", {}).get("exitCode")
-
+    (member,) = site.history.of("zookeeper")
     site.kubectl("exec", "zookeeper-0", "-c", "shell", "--", "bash", "-c",
                  'yes "create -s /n $(printf %020000d 0)" | head -n 2500 | timeout 200 zkCli.sh >/dev/null 2>&1 &')
-    wait_until("the server exits", 240, lambda: "" if exit_code() == 3 else f"its last exit code is {exit_code()}")
+    wait_until("the server exits", 240, lambda: "" if member.exit_code == 3 else f"its last exit code is {member.exit_code}")
     site.kubectl("exec", "zookeeper-0", "-c", "shell", "--", "bash", "-c", "! ls /data/*.hprof")
 
 

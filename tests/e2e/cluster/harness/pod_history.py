@@ -25,7 +25,7 @@ class Pod:
     manifest: Any
     gone: bool = False
     restarts: int = 0
-    exit_code: int | None = None  # Of the main container's latest run. The status loses it when the kubelet removes that container.
+    exit_code: int | None = None  # The main container last exited with this code. The status loses it when the kubelet removes the dead container.
     deleted_at: float = 0.0
     stopped_at: float = 0.0
 
