@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Leaves the ensemble if this member may be part of a scale-down. Then stops the server, even if leaving failed.
+# Leaves the ensemble if this member may be part of a scale-down, and otherwise waits for a member that has just restarted. Then
+# stops the server, even if leaving failed.
 
 __ZU_FUNCTION__
 
@@ -14,10 +15,25 @@ leave() {
     mv /data/conf /data/conf-removed && rm -r /data/conf-removed
 }
 
+# A restarted member makes the clients resolve the members' names after 35 seconds (zookeeper-before-start.sh). That has no effect while
+# any member lacks an address. A faster rollout would leave the clients with only outdated addresses, and their sessions would expire.
+has_new_peer() {
+    for host in $peers; do
+        # An election resets the uptime too. An uptime of more than some hours has an exponent, and does not match.
+        # shellcheck disable=SC2016 # The inner shell expands its arguments.
+        milliseconds=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo mntr >&3 && cat <&3' "$host" "$CLIENT_PORT" 2>/dev/null |
+            sed -n 's/^zk_uptime[[:space:]]*\([0-9]*\)\(\.0\)*$/\1/p')
+        if [ -n "$milliseconds" ] && [ "$milliseconds" -lt 35000 ]; then return 0; fi
+    done
+    return 1
+}
+
 # shellcheck source=/dev/null
 . /conf/env.sh
 id=$(cat /data/myid)
-last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$member_list" | sort -n | tail -n 1)
+peers=$(sed -n "/^server\.$id=/d; s/^server\.[0-9]*=\([^:]*\):.*/\1/p" "$member_list")
 if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
     # A scale-down can stop this pod before the new size is stored. If the pod only restarts, the member joins again.
     echo "pre-stop: member $id has the highest ID, so it leaves the ensemble"
@@ -28,5 +44,9 @@ else
     '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
     esac
     echo "pre-stop: stopping member $id; the desired ensemble size is $size"
-    [ "$id" -le "$size" ] || leave
+    if [ "$id" -le "$size" ]; then
+        while [ "$SECONDS" -lt 30 ] && has_new_peer; do sleep 1; done
+    else
+        leave
+    fi
 fi

@@ -113,9 +113,20 @@ data:
         mv /data/conf /data/conf-removed && rm -r /data/conf-removed
     }
 
+    has_new_peer() {
+        for host in $peers; do
+            milliseconds=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo mntr >&3 && cat <&3' "$host" "$CLIENT_PORT" 2>/dev/null |
+                sed -n 's/^zk_uptime[[:space:]]*\([0-9]*\)\(\.0\)*$/\1/p')
+            if [ -n "$milliseconds" ] && [ "$milliseconds" -lt 35000 ]; then return 0; fi
+        done
+        return 1
+    }
+
     . /conf/env.sh
     id=$(cat /data/myid)
-    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)" | sort -n | tail -n 1)
+    member_list=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
+    last=$(sed -n 's/^server\.\([0-9]*\)=.*/\1/p' "$member_list" | sort -n | tail -n 1)
+    peers=$(sed -n "/^server\.$id=/d; s/^server\.[0-9]*=\([^:]*\):.*/\1/p" "$member_list")
     if [ "$id" -gt 3 ] && [ "$id" = "$last" ]; then
         echo "pre-stop: member $id has the highest ID, so it leaves the ensemble"
         leave
@@ -125,7 +136,11 @@ data:
         '' | *[!0-9]*) size=$CLUSTER_SIZE ;;
         esac
         echo "pre-stop: stopping member $id; the desired ensemble size is $size"
-        [ "$id" -le "$size" ] || leave
+        if [ "$id" -le "$size" ]; then
+            while [ "$SECONDS" -lt 30 ] && has_new_peer; do sleep 1; done
+        else
+            leave
+        fi
     fi
     grep -qx java /proc/1/comm && exit 0
     [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0

@@ -3,17 +3,19 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from datetime import datetime
 
 import pytest
 from harness.deployment import Deployment
 from harness.disaster_recovery import await_finding, follow
 from harness.faults import lose_volume
 from harness.manual import blocks, only_block
-from harness.outcomes import Failed, require, timed, wait_until
+from harness.outcomes import Failed, report, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import CONFIG, LEDGERS, PRAVEGA_IMAGES, ZK, ZOOKEEPER_IMAGES, Settings
 
 ZONE = "topology.kubernetes.io/zone"
+FIRST_LOOKUP_SECONDS = 35
 SMALL: Settings = {f"{ZK}.pod.resources": {"requests": {"cpu": "50m", "memory": "512Mi"}, "limits": {"memory": "512Mi"}}}
 SIDE_BY_SIDE = Setup(3, at_once=6, policies=True)
 both_images = pytest.mark.parametrize("image", ZOOKEEPER_IMAGES)
@@ -121,12 +123,15 @@ def test_added_log_volume(site: Deployment, image: str) -> None:
 @on(SIDE_BY_SIDE)
 def test_interrupted_promotion(site: Deployment) -> None:
     """The readiness probe of pravega/zookeeper removes a new member before it adds it as a voter. A restart in between must be harmless."""
+    def has_voters(count: int) -> bool:
+        return run_in(site, four_letters("conf")).count(":participant") == count
+
     install_standalone(site, {"replicas": 2, "image": ZOOKEEPER_IMAGES["pravega"]})
-    run_in(site, "zkCli.sh reconfig -remove 2")
+    run_in(site, "zkCli.sh reconfig -remove 2 || true")  # The removal of the leader can close the connection before the reply.
+    wait_until("the member is removed", 60, lambda: "" if has_voters(1) else "it is not")
     run_in(site, '''sed -i /^server.2=/d "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)"''', "zookeeper-1")
     site.kubectl("delete", "pod", "zookeeper-1")
-    wait_until("the member is a voter again", 300,
-               lambda: "" if run_in(site, four_letters("conf")).count(":participant") == 2 else site.log("zookeeper-1")[-1000:] or "no log")
+    wait_until("the member is a voter again", 300, lambda: "" if has_voters(2) else site.log("zookeeper-1")[-1000:] or "no log")
 
 
 @on(SIDE_BY_SIDE)
@@ -168,6 +173,22 @@ def test_blocked_member(site: Deployment, image: str) -> None:
     site.kubectl("label", "pv", volume, f"{ZONE}-")
     site.wait()
     site.matches_input()
+
+
+@both_images
+@on(SIDE_BY_SIDE)
+def test_quick_restarts(site: Deployment, image: str) -> None:
+    """As in two drains, a member is deleted as soon as the previous one is ready. It must serve until the clients have learned the new address."""
+    def restart(pod: str) -> datetime:
+        site.kubectl("delete", "pod", pod)
+        site.wait()
+        return datetime.fromisoformat(site.get("pod", pod)["status"]["containerStatuses"][0]["state"]["running"]["startedAt"])
+
+    install_standalone(site, {"image": ZOOKEEPER_IMAGES[image]}, "small")
+    first, second = restart("zookeeper-2"), restart("zookeeper-1")
+    seconds = (second - first).total_seconds()
+    report(f"the members started {seconds:.0f} s apart")
+    require(seconds > FIRST_LOOKUP_SECONDS, "the second member has not waited")
 
 
 @on(Setup(3))
