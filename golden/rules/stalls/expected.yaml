@@ -275,7 +275,7 @@ data:
   AUTHORIZATION_ENABLED: "false"
   CLUSTER_NAME: pv
   CONTROLLER_URL: tcp://pv-pravega-controller:9090
-  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=2 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -DensemblePlacementPolicy=org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dnetworkaddress.cache.ttl=1 -Dorg.apache.bookkeeper.conf.readsystemproperties=true -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -Dpravegaservice.zk.connect.retries.interval.milliseconds=300 -Dpravegaservice.zk.connect.sessionTimeout.milliseconds=90000 -DreorderReadSequenceEnabled=true -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
+  JAVA_OPTS: "-Dbookkeeper.ack.quorum.size=2 -Dbookkeeper.ensemble.size=3 -Dbookkeeper.ledger.size.max=536870912 -Dbookkeeper.write.outstanding.bytes.max=33554432 -Dbookkeeper.write.quorum.size=3 -Dbookkeeper.write.timeout.milliseconds=10000 -Ddurablelog.checkpoint.commit.count.min=128 -Ddurablelog.checkpoint.commit.length.total=134217728 -DensemblePlacementPolicy=org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy -Djdk.nio.maxCachedBufferSize=131072 -Dlogback.configurationFile=/etc/pravega-logging/logback.xml -Dnetworkaddress.cache.ttl=1 -Dorg.apache.bookkeeper.conf.readsystemproperties=true -Dpravegaservice.cache.size.max=1073741824 -Dpravegaservice.cache.utilization.percent.max=85 -Dpravegaservice.cache.utilization.percent.target=70 -Dpravegaservice.clusterName=pv -Dpravegaservice.container.count=4 -Dpravegaservice.container.parallelStarts=4 -Dpravegaservice.service.listener.port=12345 -Dpravegaservice.zk.connect.retries.interval.milliseconds=300 -Dpravegaservice.zk.connect.sessionTimeout.milliseconds=90000 -DreorderReadSequenceEnabled=true -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 -XX:HeapDumpPath=/heap-dumps/java.hprof -XX:MaxDirectMemorySize=2g -Xmx1g"
   NFS_MOUNT: /mnt/tier2
   TIER2_STORAGE: FILESYSTEM
   WAIT_FOR: bk-bookie-headless:3181
@@ -1410,7 +1410,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: heap-dumps
-        pravegagen.io/checksum: ca45773f0a5dd48f
+        pravegagen.io/checksum: b8eec3fea6c6ff4a
       labels:
         app: pravega-cluster
         app.kubernetes.io/component: segment-store

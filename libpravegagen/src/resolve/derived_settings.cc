@@ -209,6 +209,10 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
                                     {"reorderReadSequenceEnabled", "true"}}) {
     if (!offered.has_name(name)) properties.set(name, value);
   }
+  // By default, each of the 200 storage threads keeps a direct buffer of its largest file read, which is up to 1 MiB. After a reader has
+  // caught up, too little memory can remain for network buffers.
+  constexpr std::string_view kThreadBuffer = "jdk.nio.maxCachedBufferSize";
+  if (!offered.has_name(kThreadBuffer)) properties.set(kThreadBuffer, "131072");
 
   // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
   // the 128 MiB that one connection has outstanding in one batch. With a small cache, it must therefore throttle earlier than at 90%.
@@ -218,7 +222,7 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   const std::int64_t half = std::max<std::int64_t>(direct_memory / 2, 1);
   std::int64_t cache = half;
   if (half < 1536 * kMebi && !offered.is_given(kSize) && !offered.is_given(kMost) && !offered.is_given(kTarget)) {
-    // The cache allocates memory on demand. It exceeds its half only to recover a log that was written with the default checkpoints.
+    // The cache allocates memory on demand. It needs more than its half to recover a log that was written with the default checkpoints.
     cache = std::max(half, std::min(direct_memory - (128 * kMebi), 640 * kMebi));
     const std::int64_t most = std::max<std::int64_t>(100 - (160 * kMebi * 100 / half), 50);
     offer(kMost, most * half / cache);

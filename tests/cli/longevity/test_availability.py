@@ -57,6 +57,12 @@ def test_own_write_timeout_is_the_only_one(settings):
     assert [word.split("=")[1] for word in words if "write.timeout" in word or "WriteTimeout" in word] == ["45000"]
 
 
+@pytest.mark.parametrize(("own", "size"), [([], "131072"), (["-Djdk.nio.maxCachedBufferSize=0"], "0")])
+def test_thread_buffers_have_one_limit(own, size):
+    words = render({f"{PV}.segmentStoreJVMOptions": own})[STORE_CONFIG]["data"]["JAVA_OPTS"].split()
+    assert [word.split("=")[1] for word in words if "maxCachedBufferSize" in word] == [size]
+
+
 @pytest.mark.parametrize(("own", "seconds"), [([], [20, 20]), ([{"operator": "Exists"}], [None]),
                                               ([{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute",
                                                  "tolerationSeconds": 600}], [600, 20])])

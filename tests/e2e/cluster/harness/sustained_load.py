@@ -22,6 +22,11 @@ def run_load(site: Deployment, during: Callable[[], object] = lambda: None, **pr
     """Every event must be verified, and no container may restart. Returns the peak usage of each kind of volume, in percent."""
     samples, peaks = itertools.count(1), collections.Counter[str]()
 
+    def check_direct_memory() -> None:
+        """A segment store that lacks direct memory keeps running, and closes its connections."""
+        for pod in site.history.of("segment-store"):
+            require("java.lang.OutOfMemoryError" not in pod.log(), f"{pod.name} has run out of memory")
+
     def observe(progress: Object) -> None:
         for claim, used in volumes_of(site).usage().items():
             kind = claim.split("-")[0]
@@ -29,6 +34,7 @@ def run_load(site: Deployment, during: Callable[[], object] = lambda: None, **pr
         during()
         if next(samples) % 25 == 0:
             report(f"{summary(progress)}; peak usage in percent: {dict(peaks)}")
+            check_direct_memory()
 
     try:
         result = Client(site, **properties).finish(observe)
@@ -37,6 +43,7 @@ def run_load(site: Deployment, during: Callable[[], object] = lambda: None, **pr
             exits = [one["lastState"] for pod in site.pods() for one in pod["status"].get("containerStatuses", [])]
             raise Failed(f"containers restarted: {site.restarted()} {exits}; peak usage in percent: {dict(peaks)}")
     report(f"{summary(result)}; peak usage in percent: {dict(peaks)}")
+    check_direct_memory()
     return peaks
 
 
