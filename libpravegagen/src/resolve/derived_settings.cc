@@ -202,17 +202,19 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   offer("pravegaservice.zk.connect.retries.interval.milliseconds", kZookeeperRetryMilliseconds);
   // Writes to a container pause until it has recovered. By default, a segment store recovers two at a time.
   offer("pravegaservice.container.parallelStarts", 4);
-  // By default, a recovery waits 2 seconds for an unreachable bookie in each batch of 64 entries, and 30 seconds in the last one. Only the
-  // rack-aware policy of BookKeeper's client reads from registered bookies first. It needs no racks. Pravega has no options for this.
-  for (const auto& [name, value] : {std::pair{"org.apache.bookkeeper.conf.readsystemproperties", "true"},
-                                    {"ensemblePlacementPolicy", "org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy"},
-                                    {"reorderReadSequenceEnabled", "true"}}) {
+
+  // These properties are not options of Pravega, so the catalog does not know them.
+  const auto offer_property = [&](std::string_view name, const char* value) {
     if (!offered.has_name(name)) properties.set(name, value);
-  }
+  };
+  // By default, a recovery waits 2 seconds for an unreachable bookie in each batch of 64 entries, and 30 seconds in the last one. Only the
+  // rack-aware policy of BookKeeper's client reads from registered bookies first. It needs no racks.
+  offer_property("org.apache.bookkeeper.conf.readsystemproperties", "true");
+  offer_property("ensemblePlacementPolicy", "org.apache.bookkeeper.client.RackawareEnsemblePlacementPolicy");
+  offer_property("reorderReadSequenceEnabled", "true");
   // By default, each of the 200 storage threads keeps a direct buffer of its largest file read, which is up to 1 MiB. After a reader has
   // caught up, too little memory can remain for network buffers.
-  constexpr std::string_view kThreadBuffer = "jdk.nio.maxCachedBufferSize";
-  if (!offered.has_name(kThreadBuffer)) properties.set(kThreadBuffer, "131072");
+  offer_property("jdk.nio.maxCachedBufferSize", "131072");
 
   // Half of the direct memory is the cache, and the rest is for network buffers. A container fails if the cache overflows, and it can admit
   // the 128 MiB that one connection has outstanding in one batch. With a small cache, it must therefore throttle earlier than at 90%.
