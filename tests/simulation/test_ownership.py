@@ -182,6 +182,15 @@ class PlannerScenarios(Scenarios):
             self.finish()
             self.tear_down()
 
+    def test_teardown_deletes_what_an_earlier_input_has_rendered(self):
+        self.start(ALL_KINDS)
+        earlier = {(obj["kind"], obj["metadata"]["name"]) for obj in self.driver.render(self.world.input) if "namespace" in obj["metadata"]}
+        bystanders.copy_labels(self.world, self.cluster.get("NetworkPolicy", "bk-autorecovery"), "{}-copy")
+        self.world.input = Input(HARDENED, Change("turn off AutoRecovery", {BK: {"autoRecovery": False}}))
+        self.tear_down(delete_data=False)
+        unlisted = {("Secret", "pravega-pravega-secrets")} if self.executor == "apply" else set()
+        self.assertEqual(earlier & self.cluster.objects.keys(), {(PVC, "pravega-tier2"), *unlisted})
+
 
 class LibraryScenarios(PlannerScenarios):
     def test_each_foreign_object_with_our_name_is_a_conflict(self):

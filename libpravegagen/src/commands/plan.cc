@@ -424,7 +424,7 @@ CompileResult plan_teardown(const std::vector<Source>& sources, std::size_t inpu
     const std::vector<std::string> notes = omit_unreadable(live, objects, result.diagnostics);
     settle_namespaces(objects, live, result.diagnostics);
     stages = teardown({objects, cluster_metadata(run, objects), delete_data, input_count < sources.size() ? &live : nullptr,
-                       options.accepted, run.platform});
+                       options.accepted, run.platform, unrendered_objects(objects, live)});
     stages.notes.insert(stages.notes.end(), notes.begin(), notes.end());
     const std::optional<Blocker> blocker = missing_environment(run, options);
     if (blocker && std::ranges::count(options.accepted, blocker->name()) == 0) {

@@ -105,6 +105,10 @@ class TeardownPlanner {
       stage.actions.push_back(steps::remove_with_pods(object));
       if (object.kind == "StatefulSet" && may_have_orphans(object)) stage.actions.push_back(steps::remove_orphans(object));
     }
+    // Only the Deployment of AutoRecovery is optional.
+    for (const ComparedObject& object : input_.unrendered) {
+      if (is_workload(object) && components.front() == Component::auto_recovery) stage.actions.push_back(steps::remove_with_pods(object));
+    }
     for (const ComparedObject& object : input_.objects) {
       if (is_one(object) && object.node->role == Role::external_service) stage.actions.push_back(steps::remove(object));
     }
@@ -166,6 +170,9 @@ class TeardownPlanner {
     Stage stage;
     stage.title = "Delete the remaining objects that store no data";
     stage.actions = std::move(check_removals_);
+    for (const ComparedObject& object : input_.unrendered) {
+      if (!is_workload(object)) stage.actions.push_back(steps::remove(object));
+    }
     for (auto object = input_.objects.rbegin(); object != input_.objects.rend(); ++object) {
       if (is_workload(*object) || is_data(*object) || goes_with_workload(*object)) continue;
       stage.actions.push_back(steps::remove(*object));
@@ -319,6 +326,17 @@ void protect_kept_data(const TeardownInput& input, const std::vector<ComparedObj
 }
 
 }  // namespace
+
+std::vector<ComparedObject> unrendered_objects(const std::vector<ComparedObject>& rendered, const std::vector<ComparedObject>& live) {
+  const Ownership ownership(rendered, live);
+  const ObjectIndex index(rendered);
+  std::vector<ComparedObject> out;
+  for (const ComparedObject& object : live) {
+    const bool may_have_data = is_data(object) || object.kind == "StatefulSet";
+    if (!may_have_data && index.find(object) == nullptr && ownership.of(object) == Standing::own) out.push_back(object);
+  }
+  return out;
+}
 
 Stages teardown(TeardownInput input) {
   const std::vector<ComparedObject> rendered = input.objects;

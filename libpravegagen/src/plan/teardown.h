@@ -1,4 +1,4 @@
-// How a cluster is taken down: who uses something before what it uses. Everything that the render makes goes, and nothing else.
+// How a cluster is taken down: who uses something before what it uses. Everything that the render makes or has made goes.
 //
 // What is stored is one thing: journals, ledgers, ZooKeeper's data and the long-term storage make sense only together. So either all of
 // it stays, and the same resources bring the cluster back with what it holds, or all of it goes.
@@ -32,7 +32,13 @@ struct TeardownInput {
   const std::vector<ComparedObject>* live = nullptr;  // Without live objects, only the steps themselves check the ownership.
   std::vector<std::string> accepted;                  // The values of --accept.
   const Platform& platform;
+  std::vector<ComparedObject> unrendered = {};  // Live objects that are deleted too.
 };
+
+// Returns the live objects that an earlier input has rendered for the same clusters. It omits the volumes and the StatefulSets, which can
+// have data that the input does not describe.
+[[nodiscard]] std::vector<ComparedObject> unrendered_objects(const std::vector<ComparedObject>& rendered,
+                                                             const std::vector<ComparedObject>& live);
 
 [[nodiscard]] Stages teardown(TeardownInput input);
 

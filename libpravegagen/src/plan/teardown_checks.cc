@@ -26,6 +26,12 @@ bool can_use_objects(const ComparedObject& object) {
   return is_workload(object) || (object.kind == "Job" && !has_our_marks(object.tree) && integer_at(object.tree, {"status", "active"}) > 0);
 }
 
+std::vector<ComparedObject> deleted_objects(const TeardownInput& input) {
+  std::vector<ComparedObject> out = input.objects;
+  out.insert(out.end(), input.unrendered.begin(), input.unrendered.end());
+  return out;
+}
+
 class UserSearch {
  public:
   UserSearch(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership)
@@ -84,7 +90,8 @@ class UserSearch {
 
 std::vector<std::string> outside_users(const ComparedObject& servers, const TeardownInput& input, const Ownership& ownership) {
   const UserSearch search(servers, input, ownership);
-  const ObjectIndex deleted(input.objects);
+  const std::vector<ComparedObject> objects = deleted_objects(input);
+  const ObjectIndex deleted(objects);
   std::vector<std::string> out;
   std::set<ClusterName> clusters;
   for (const ComparedObject& workload : *input.live) {
@@ -128,19 +135,21 @@ void check_users(const ComparedObject& servers, const TeardownInput& input, cons
 
 // A Service is useless without its pods, but another workload can share a ConfigMap, a ServiceAccount or a PVC.
 void keep_shared_objects(TeardownInput& input, Stages& out) {
-  const std::vector<ComparedObject> all = input.objects;
-  const ObjectIndex rendered(all);
+  const std::vector<ComparedObject> all = deleted_objects(input);
+  const ObjectIndex deleted(all);
   std::vector<const ComparedObject*> candidates;
   std::vector<const ComparedObject*> users;
   for (const ComparedObject& object : all) {
     if (object.kind != "Service" && (input.delete_data || !is_data(object))) candidates.push_back(&object);
   }
   for (const ComparedObject& object : *input.live) {
-    if (can_use_objects(object) && rendered.find(object) == nullptr) users.push_back(&object);
+    if (can_use_objects(object) && deleted.find(object) == nullptr) users.push_back(&object);
   }
   for (const KeptObject& kept : take_referenced(candidates, std::move(users))) {
     out.notes.push_back(concat({title_of(*kept.object), " is kept, because ", title_of(*kept.user), " references it."}));
-    std::erase_if(input.objects, [&](const ComparedObject& object) { return object.node == kept.object->node; });
+    const auto is_kept = [&](const ComparedObject& object) { return object_key(object) == object_key(*kept.object); };
+    std::erase_if(input.objects, is_kept);
+    std::erase_if(input.unrendered, is_kept);
   }
 }
 
