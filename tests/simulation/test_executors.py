@@ -26,6 +26,7 @@ from scenarios import (
     Change,
     Deployment,
     Input,
+    replace,
     restart,
     scale,
     upgrade,
@@ -217,6 +218,18 @@ class ClientScenarios(Scenarios):
     def test_upgrade_waits_for_a_pod_that_fails_meanwhile(self):
         self.start(UPSTREAM_BOOKKEEPER, upgrade(BK, "0.13.0"), Event(crash("bk-bookie-0"), "delete Pod/bk-bookie-4"))
         self.finish()
+
+    def test_pod_with_a_deleted_claim_is_replaced_after_its_stateful_set_is_recreated(self):
+        for deployment, workload, claim in ((BOOKKEEPER, "bk-bookie", "ledger-bk-bookie-1"), (ZOOKEEPER, "zk", "data-zk-1")):
+            self.start(deployment, NO_CHANGE)
+            uid = self.cluster.get(PVC, claim).uid
+            self.cluster.delete(PVC, claim)
+            self.cluster.delete("StatefulSet", workload, "Orphan")
+            self.cluster.settle()
+            self.world.change, self.world.input.replace = replace(f"{workload}-1"), (f"{workload}-1",)
+            self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+            self.assertNotEqual(self.cluster.get(PVC, claim).uid, uid)
+            self.finish()
 
     def test_restart_begins_with_the_unready_pod(self):
         for uses_variable in (False, True) if self.executor in ("apply", "script") else (False,):

@@ -1,6 +1,7 @@
 #include "plan/replacement.h"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -49,16 +50,16 @@ bool names_pod(const std::string& value, const ServerPod& pod) {
   return value == name || value == "pod/" + name || value == "Pod/" + name;
 }
 
-// A plan recreates a StatefulSet only after its replacements, so the same command can continue without them.
-bool is_orphaned(const std::string& value, const RolloutInput& input) {
+// Returns the named pod if an interrupted plan has deleted its StatefulSet.
+std::optional<ServerPod> orphaned_pod(const std::string& value, const RolloutInput& input) {
   const LiveState live(input.state);
   for (const ComparedObject& set : input.after) {
     for (ServerPod pod{set, 0}; set.kind == "StatefulSet" && live.find(set) == nullptr && pod.ordinal < live.pods_with_claims(set, 0);
          ++pod.ordinal) {
-      if (names_pod(value, pod) && pod.live_pod(live) != nullptr) return true;
+      if (names_pod(value, pod) && pod.live_pod(live) != nullptr) return pod;
     }
   }
-  return false;
+  return std::nullopt;
 }
 
 class Replacement {
@@ -135,6 +136,7 @@ class Replacement {
     std::vector<ReadyPods> out;
     for (const ComparedObject& wanted : input_.after) {
       const ComparedObject* set = wanted.kind == "StatefulSet" ? live_.find(wanted) : nullptr;
+      if (&wanted == &pod_.set && set == nullptr) set = &wanted;  // An earlier stage creates it.
       if (set == nullptr || (is_bookie_ ? peer_key(*set) != peer_key(pod_.set) : object_key(*set) != object_key(pod_.set))) continue;
       std::int64_t count = std::min(desired_replicas(set->tree), desired_replicas(is_bookie_ ? wanted.tree : set->tree));
       while (is_bookie_ && count > 0 && is_retired({*set, count - 1}, live_)) --count;
@@ -250,7 +252,7 @@ void check_replaced_pods(const RolloutInput& input, Diagnostics& diagnostics) {
   }
   for (const std::string& value : input.replace) {
     const auto count = std::count_if(pods.begin(), pods.end(), [&](const ServerPod& pod) { return names_pod(value, pod); });
-    if (count == 1 || (count == 0 && is_orphaned(value, input))) continue;
+    if (count == 1 || (count == 0 && orphaned_pod(value, input))) continue;
     Diagnostic problem;
     problem.code = Code::unknown_question;
     if (count > 1) {
@@ -293,11 +295,6 @@ void prepare_replacements(const RolloutInput& input, const std::vector<ComparedO
 
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {
   const std::vector<ServerPod> pods = replaceable_pods(input);
-  for (const std::string& value : input.replace) {
-    if (!is_orphaned(value, input)) continue;
-    stages.notes.push_back("--replace=" + value +
-                           " is skipped, because the StatefulSet must be created first. If the pod still fails, run it again.");
-  }
   // A ready pod stops only while the others are ready. All new bookies start before any ledger is recovered, because the copies may need
   // each of them.
   for (const auto add : {&Replacement::add_new_volumes, &Replacement::add_recovery}) {
@@ -307,6 +304,23 @@ void add_replacements(const RolloutInput& input, const LiveState& live, Stages& 
       }
     }
   }
+}
+
+void add_orphan_replacements(const RolloutInput& input, const LiveState& live, Stages& stages) {
+  std::vector<ServerPod> lost;
+  for (const std::string& value : input.replace) {
+    const std::optional<ServerPod> pod = orphaned_pod(value, input);
+    if (!pod) continue;
+    // A plan recreates a StatefulSet only after its replacements, so any other pod can already have its new PVCs.
+    if (pod->is_ready(live) && Replacement(*pod, input, live).gets_new_pod()) {
+      if (std::ranges::count(lost, pod->name(), &ServerPod::name) == 0) lost.push_back(*pod);
+    } else {
+      stages.notes.push_back("--replace=" + value +
+                             " is skipped, because the StatefulSet must be created first. If the pod still fails, run it again.");
+    }
+  }
+  for (const ServerPod& pod : lost) Replacement(pod, input, live).add_new_volumes(stages);
+  for (const ServerPod& pod : lost) Replacement(pod, input, live).add_recovery(stages);
 }
 
 }  // namespace pvg

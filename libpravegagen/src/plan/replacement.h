@@ -22,4 +22,7 @@ void prepare_replacements(const RolloutInput& input, const std::vector<ComparedO
 // These stages must come first, because all other stages wait for ready pods.
 void add_replacements(const RolloutInput& input, const LiveState& live, Stages& stages);
 
+// These stages must follow the creation of the StatefulSets. They replace the ready pods that have lost a PVC and have no StatefulSet.
+void add_orphan_replacements(const RolloutInput& input, const LiveState& live, Stages& stages);
+
 }  // namespace pvg

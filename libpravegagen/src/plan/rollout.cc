@@ -459,6 +459,7 @@ Stages rollout(const RolloutInput& input) {
   prepare_replacements(input, rest.after, live, out);
   out = RolloutPlanner(rest).plan(std::move(out), after_bookies);
   if (!placement.differences.empty()) out = RolloutPlanner(placement).plan(std::move(out), {});
+  add_orphan_replacements(input, live, out);
   stop_moved_stores(stopped, out);
   // Only the first expectation of an object describes the state in which a script starts.
   std::set<std::string> expected;
