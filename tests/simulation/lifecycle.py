@@ -158,8 +158,12 @@ def replace_intact_bookie(world):
     world.log("EVENT Pod/bk-bookie-0 crashes, and the user requests its replacement")
 
 
+def unchanged(deployment):
+    return deployment
+
+
 class Lifecycle:
-    def __init__(self, driver, seed, layout=lambda deployment: deployment):
+    def __init__(self, driver, seed, layout=unchanged):
         self.random = random.Random(f"lifecycle {driver.name} {seed}")
         has_all_kinds = self.random.random() < 0.3
         self.world = world_of_seed(driver, seed, lambda deployment: layout(ALL_KINDS if deployment is HARDENED and has_all_kinds else deployment))

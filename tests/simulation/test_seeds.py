@@ -5,16 +5,18 @@ import re
 
 import pytest
 from incidents import Incident
-from lifecycle import Lifecycle
+from lifecycle import Lifecycle, unchanged
 from safety import ViolationError
 from scenarios import with_embedded_recovery
 from simulation import format_trace
 
 RECONCILE_INTERVAL = 8
-# The violation, the sentence of the manual that describes it, and the seeds of the library that must have it.
+# The violation, the sentence of the manual that describes it, the seeds of the library that must have it, and their layout.
 KNOWN_LIMITS = [
-    (r"invariant 4: the teardown is done, but Pod/\S+ remains", "Pods also keep running if a plan was just recreating their StatefulSet.", {2728, 2848}),
-    ("invariant 2: in the rolling update of", "Kubernetes then replaces the remaining pods without the checks of a plan.", {9294}),
+    (r"invariant 4: the teardown is done, but Pod/\S+ remains", "Pods also keep running if a plan was just recreating their StatefulSet.", {2728, 2848},
+     with_embedded_recovery),
+    ("invariant 4: the executor is rejected .*PVG1918", "the deletion does not reject an unfinished change of the bookies", {2968}, unchanged),
+    ("invariant 2: in the rolling update of", "Kubernetes then replaces the remaining pods without the checks of a plan.", {9294}, with_embedded_recovery),
 ]
 pytestmark = pytest.mark.sampled
 
@@ -37,12 +39,12 @@ def simulate(request, executor, seed):
 
 def test_library(request, executors, seed):
     executor = executors["next" if seed % RECONCILE_INTERVAL else "reconcile"]
-    for violation, sentence, seeds in KNOWN_LIMITS:
+    for violation, sentence, seeds, layout in KNOWN_LIMITS:
         if seed in seeds:
             pages = (pathlib.Path(__file__).parents[2] / "docs").glob("*.md")
             assert any(sentence in re.sub(r"\s+", " ", page.read_text()) for page in pages)
             with pytest.raises(ViolationError, match=violation):
-                Lifecycle(executor, seed, with_embedded_recovery).run()
+                Lifecycle(executor, seed, layout).run()
             pytest.xfail(sentence)
     simulate(request, executor, seed)
 
