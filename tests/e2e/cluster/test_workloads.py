@@ -11,7 +11,7 @@ from harness.deployment import Deployment
 from harness.load import Client
 from harness.outcomes import report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import FIRST_BOOKIE, FIRST_STORE, PV, Settings, options
+from harness.settings import BK, FIRST_BOOKIE, FIRST_STORE, PV, Settings, options
 from harness.shipped_images import PUBLISHED_PRAVEGA, SHIPPED_PRAVEGA, expect_java, import_shipped_pravega
 from harness.workload import IDLE_MIB, STEPS, install_for_workload, restart_store, run_steps
 
@@ -59,6 +59,8 @@ def await_stall(site: Deployment) -> None:
 @on(THREE_AT_ONCE)
 def test_workload_s3(site: Deployment) -> None:
     """The manifests of the released commit stop at the second transaction of a segment. One `apply` repairs that."""
+    # The update restarts the only ZooKeeper member. The released bookie exits if that outlasts its session, as the changelog says.
+    site.settings[f"{BK}.options.zkTimeout"] = "40000"
     install_for_workload(site, storage_servers.s3, site.released_command("51a3a2b1"))
     run_steps(site, "released", "transactions")
     await_stall(site)
