@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import subprocess
 import time
 from collections.abc import Callable
 
@@ -23,6 +24,8 @@ from harness.with_operator import apply_resources, install_operator, wait_ready
 BOOKIE_TARGET = 1280 << 10  # bytes per second
 BOOKIE_WINDOW = 35  # seconds before a scale-up; as in production, this exceeds the range of the adapter's rule
 AUTOSCALER_PERIOD = 15  # seconds
+DRAIN_RATE = "10mibps"  # in the units of tc
+DRAINED_BYTES = 640 << 20  # At that rate, the copy takes about a minute.
 # Pravega deletes ledgers only up to a checkpoint, so these options leave enough data for a long drain.
 NO_CHECKPOINTS = {"durablelog.checkpoint.commit.count.min": 10**6, "durablelog.checkpoint.commit.threshold.count": 10**6}
 SIDE_BY_SIDE = Setup(at_once=2, prepare=install_operator)
@@ -101,6 +104,21 @@ def start_adapter(site: Deployment) -> Prometheus:
     return prometheus
 
 
+def written_bytes(prometheus: Prometheus, bookie: str) -> float:
+    (series,) = prometheus.history(f'sum(bookie_WRITE_BYTES{{pod="{bookie}"}})', prometheus.started)
+    return float(series["values"][-1][1])
+
+
+def limit_drain_rate(site: Deployment, bookie: str) -> None:
+    """Limits the traffic that the drain's pod sends. A fast machine would otherwise finish the copy before the autoscaler can react."""
+    def processes() -> list[int]:
+        return [process for pod in site.history.all() if pod.name.startswith(f"{bookie}-drain-") for process in pod.processes()]
+
+    wait_until("the drain's pod runs", 120, lambda: "" if processes() else site.kubectl("get", "pods"))
+    subprocess.run(["nsenter", f"--target={min(processes())}", "--net", "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
+                    "rate", DRAIN_RATE, "burst", "1mb", "latency", "200ms"], check=True)
+
+
 def require_heavy_drain(prometheus: Prometheus, began: float) -> None:
     """Fails unless re-replication would have caused a scale-up under a rule that does not subtract reads."""
     total, net = ([float(value) for _, value in prometheus.history(f"sum({rate})", began)[0]["values"]]
@@ -116,7 +134,7 @@ def require_heavy_drain(prometheus: Prometheus, began: float) -> None:
 def test_autoscale_bookies(site: Deployment) -> None:
     """The operator's bookies go from 3 to 4 and back. The load returns during one drain, and re-replication causes no scale-up."""
     site.settings = {**TWO_COPIES, **containers(4), f"{BK}.replicas": 3, f"{BK}.metrics.provider": "prometheus",
-                     **options({"bookkeeper.ledger.size.max": 16 << 20, **NO_CHECKPOINTS})}
+                     **options({"bookkeeper.ledger.size.max": 32 << 20, **NO_CHECKPOINTS})}
     newest = f"{BOOKIE}-3"
     shorten_windows(site, BOOKIE_WINDOW, 45)
     prometheus = start_adapter(site)
@@ -141,14 +159,15 @@ def test_autoscale_bookies(site: Deployment) -> None:
     expect(site, "the drain begins", lambda: sampler.latest().read_only)
     # Small ledgers are copied faster than the autoscaler reacts.
     site.kubectl("patch", f"job/{newest}-drain", "-p", '{"spec": {"suspend": true}}')
-    burst = writer(site, 12, 1 << 16)
+    burst = writer(site, 5, 1 << 16)
     expect(site, "the load returns, and all bookies are writable", lambda: has_writable(4))
     wait_ready(site)
     require(live_claims(site, newest) == claims, "the bookie has lost its volumes")
-    time.sleep(180)  # The bookie receives more ledgers for the next drain.
+    expect(site, "the bookie receives enough data for a long drain", lambda: written_bytes(prometheus, newest) >= DRAINED_BYTES)
     stop(burst)
     expect(site, "the next drain begins", lambda: generation() == first + 4)
     began = time.time()
+    limit_drain_rate(site, newest)
     expect(site, "the bookie is removed", lambda: has_writable(3) and not live_claims(site, newest))
     wait_ready(site)
     stop(steady)
