@@ -41,6 +41,14 @@ def restart(component: str, pods: str, site: Deployment, _run: int) -> list[str]
     return [pods]
 
 
+def restart_bookies(site: Deployment, run: int) -> list[str]:
+    """`--restart=bookie` includes AutoRecovery."""
+    (auto_recovery,) = site.history.of("autorecovery")
+    hit = restart("bookie", BOOKIE, site, run)
+    wait_until("AutoRecovery is replaced", 30, lambda: "" if auto_recovery.deleted_at else f"{auto_recovery.name} is still running")
+    return [*hit, AUTO_RECOVERY]
+
+
 def drain(site: Deployment, _run: int) -> list[str]:
     """Drains each node as soon as the pods of the previous one are ready again."""
     with handovers(site):
@@ -135,7 +143,7 @@ PAUSES: dict[str, tuple[Setup, str, Callable[[Deployment, int], list[str]]]] = {
     "removed-store": (PLAIN, "A segment store is removed", remove_store),
     "drain": (PLAIN, "Every node is drained", drain),
     "zookeeper-restart": (PLAIN, "Rolling restart of ZooKeeper", partial(restart, "zookeeper", ZOOKEEPER)),
-    "bookie-restart": (PLAIN, "Rolling restart of the bookies", partial(restart, "bookie", BOOKIE)),
+    "bookie-restart": (PLAIN, "Rolling restart of the bookies", restart_bookies),
     "controller-restart": (PLAIN, "Rolling restart of the controllers", partial(restart, "controller", CONTROLLER)),
     "frozen-member": (PLAIN, "A ZooKeeper member is frozen", freeze_member),
     "frozen-quorum": (PLAIN, "Two of the three members are frozen", freeze_quorum),
