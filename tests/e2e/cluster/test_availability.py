@@ -12,7 +12,7 @@ from harness.cluster import K
 from harness.deployment import Deployment
 from harness.handover import check_owners, handovers
 from harness.load import Client, summary
-from harness.outcomes import Failed, check_equal, report, timed, wait_until
+from harness.outcomes import Failed, check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import BOOKIE, CONTROLLER, FIRST_BOOKIE, STORE, ZOOKEEPER, Settings, copies, options
 from harness.writers import ON_FIRST_NODE, install_available, starts, writing
@@ -22,6 +22,8 @@ OUTAGE_SECONDS = 180
 RECOVERY_SECONDS = 60
 # A running client needs a controller again, and gRPC waits up to 120 seconds plus 20% between two attempts to connect.
 RECONNECT_SECONDS = 144
+# The handover waits for six seconds of an unbroken connection. Without that wait, it moves the containers after one.
+AFTER_ELECTION_SECONDS = 5
 SMALL_LEDGERS = options({"bookkeeper.ledger.size.max": 4 << 20})
 AVAILABLE = Setup(5, install_available, namespace="streams")
 
@@ -78,10 +80,36 @@ def stop_together(site: Deployment, ordinals: tuple[int, ...], word: str) -> lis
     return [f"{STORE}-{ordinal}" for ordinal in ordinals]
 
 
+def server_status(site: Deployment, member: str) -> str:
+    address = site.get("pod", member)["status"]["podIP"]
+    return site.cluster.inside("sh", "-c", 'echo srvr | timeout 2 socat -t 2 - "tcp:$0:2181" || true', address)
+
+
+def stop_during_election(site: Deployment) -> list[str]:
+    """A drain can stop ZooKeeper's leader together with a segment store. A container that moves during the election fails to start."""
+    members = [f"{ZOOKEEPER}-{ordinal}" for ordinal in range(3)]
+    (leader,) = [member for member in members if "Mode: leader" in server_status(site, member)]
+    server = site.processes(leader)[0]
+    times: dict[str, float] = {}
+
+    def observe(message: str) -> None:
+        times.setdefault(message.split()[0], time.monotonic())
+        if message.startswith("announced"):
+            site.signal("KILL", server)
+
+    messages = stop_stores(site, 0, observe=observe)
+    expect_messages(messages, "moved", 1)
+    expect_messages(messages, "finished", 1)
+    delay = times["moved"] - times["announced"]
+    require(delay >= AFTER_ELECTION_SECONDS, f"the containers moved {delay:.1f} s after ZooKeeper's leader was killed")
+    return [f"{STORE}-0", leader]
+
+
 @on(AVAILABLE)
 def test_handover_interrupted(site: Deployment) -> None:
-    """The handover is killed after each step, and two and then all segment stores stop together. Every container ends with one owner."""
+    """The handover is killed after each step and meets an election. Two and then all stores stop together. Every container ends with one owner."""
     trials = {f'the handover is killed after "{step}"': partial(kill_after, site, step) for step in ("deleted", "announced", "moved")}
+    trials["ZooKeeper's leader is killed"] = partial(stop_during_election, site)
     trials["two stores stop"] = partial(stop_together, site, (0, 1), "finished")
     with writing(site) as writers:
         for name, fault in trials.items():
@@ -113,8 +141,7 @@ def test_slow_bookie(site: Deployment, replicas: int) -> None:
 
 
 def missing_quorum(site: Deployment) -> str:
-    address = site.get("pod", f"{ZOOKEEPER}-0")["status"]["podIP"]
-    answer = site.cluster.inside("sh", "-c", 'echo srvr | timeout 2 socat -t 2 - "tcp:$0:2181" || true', address)
+    answer = server_status(site, f"{ZOOKEEPER}-0")
     return "" if "Mode: " in answer else f"{ZOOKEEPER}-0 answers: {answer}"
 
 

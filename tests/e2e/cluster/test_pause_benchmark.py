@@ -24,6 +24,7 @@ from harness.settings import AUTHENTICATION, AUTO_RECOVERY, BOOKIE, CERT_MANAGER
 from harness.writers import install_available, starts, writing
 
 RUNS = int(os.environ.get("RUNS", "1"))
+UNREACHABLE_SECONDS = 50
 
 
 # Each fault gets the number of the trial, so that it can hit another pod each time. It returns the prefixes of the pods that it hits.
@@ -100,14 +101,14 @@ def signal_store(name: str, site: Deployment, run: int) -> list[str]:
 
 
 def cut_off_node(site: Deployment, run: int) -> list[str]:
-    """Drops all traffic of a node with a segment store, a bookie and a ZooKeeper member, and connects the node again after 50 seconds."""
+    """Drops all traffic of a node with a segment store, a bookie and a ZooKeeper member, and then connects the node again."""
     running = [pod for pod in site.pods() if pod["status"]["phase"] == "Running"]
     placed = {node: [pod["metadata"]["name"] for pod in running if pod["spec"]["nodeName"] == node] for node in site.cluster.nodes[1:]}
     nodes = [node for node, pods in placed.items() if all(any(pod.startswith(kind) for pod in pods) for kind in (STORE, BOOKIE, ZOOKEEPER))]
     node = nodes[run % len(nodes)]
     report(f"{node} runs {', '.join(placed[node])}")
     site.cluster.inside("ip", "link", "set", node, "nomaster")
-    time.sleep(50)
+    time.sleep(UNREACHABLE_SECONDS)
     site.cluster.inside("ip", "link", "set", node, "master", "switch")
     wait_until(f"{node} is ready", 180, lambda: site.cluster.kubectl("get", "node", node, "-o", "jsonpath={..taints}"))
     return placed[node]
@@ -120,6 +121,10 @@ def measure(site: Deployment, event: str, fault: Callable[[Deployment, int], lis
         waits = [trial[client] for trial in trials]
         report(f"{event}, {client} client: median {statistics.median(waits):.1f} s ({min(waits)} to {max(waits)})")
     check("the pauses are within their limits", [problem for trial in trials for problem in excessive_waits(event, trial)])
+    if fault is cut_off_node:
+        # The node returns before any limit is reached, so the limits miss a recovery that waits for the node's bookie.
+        check("the manual's client writes again before the node returns",
+              [f"it waited for {trial['manual']} s" for trial in trials if trial["manual"] >= UNREACHABLE_SECONDS])
 
 
 def install_secured(site: Deployment) -> None:
