@@ -53,6 +53,7 @@ nav:
       - Jsonnet: jsonnet.md
   - Operations:
       - Applying changes: day-two.md
+      - Cluster identity: identity.md
       - Upgrades and rollback: upgrades.md
       - Scaling and replacing servers: scaling.md
       - Node failures and maintenance: maintenance.md

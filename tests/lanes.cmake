@@ -103,8 +103,10 @@ lane_test(zoo-cfg NEEDS servers COMMAND ${python} tests/differential/zoo-cfg/run
 lane_test(start-scripts NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/start_scripts.py ${tool})
 lane_test(server-parity NEEDS servers LOCKS maven servers-3 COMMAND ${servers} bookie zookeeper pravega-0.13.0 --count 1500)
 lane_test(azure-growth NEEDS servers LOCKS maven COMMAND ${python} tests/differential/servers/azure_growth.py ${tool})
-lane_test(handover-current NEEDS servers LOCKS maven COMMAND sh -c "\"$@\" | cmp - libpravegagen/src/model/handover_jar.inc" sh
-  ${python} scripts/generate/handover)
+lane_test(server-jar-current NEEDS servers LOCKS maven COMMAND sh -c "\"$@\" | cmp - libpravegagen/src/model/server_jar.inc" sh
+  ${python} scripts/generate/server-jar)
+lane_test(identity-check SECONDS 300 NEEDS root go node servers LOCKS maven servers-3
+  COMMAND ${python} ${pytest} tests/e2e/cluster/test_identity_check.py)
 lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
 lane_test(all-deployment-routes SECONDS 120 COMMAND ${python} tests/cli/routes/deployments.py ${tool} --all)
 set(combinations tests/cli/graph/test_combinations.py)

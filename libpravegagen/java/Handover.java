@@ -1,8 +1,7 @@
+package pravegagen;
+
 import io.pravega.common.cluster.Host;
 import io.pravega.common.cluster.HostContainerMap;
-import io.pravega.common.security.JKSHelper;
-import io.pravega.common.security.ZKTLSUtils;
-import io.pravega.segmentstore.server.store.ServiceBuilderConfig;
 import io.pravega.segmentstore.server.store.ServiceConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +24,6 @@ import org.apache.zookeeper.data.Stat;
  * A client forgets the address of a segment store only if that store answers "wrong host", or after 20 seconds. The containers must
  * therefore move while the store still runs. Stores and controllers watch the container map in ZooKeeper, and a new owner fences the
  * previous one. Every write here replaces the entire map, and only if it is unchanged, so this program can be killed at any point.
- *
- * It uses only classes that Pravega 0.10 to 0.13 contain. scripts/generate/handover compiles it.
  */
 public class Handover {
     // Stores that are deleted together all announce it within this time.
@@ -63,7 +60,7 @@ public class Handover {
         Runtime.getRuntime().halt(0);
     }
 
-    /** Reads the settings as ServiceStarter does, from the server's final command line. */
+    /** Reads the settings from the server's final command line. */
     private static ServiceConfig serverConfig(String[] arguments) throws IOException {
         List<String> options = new ArrayList<>(List.of(arguments));
         options.addAll(List.of(new String(Files.readAllBytes(Path.of("/proc", arguments[0], "cmdline"))).split("\0")));
@@ -71,12 +68,7 @@ public class Handover {
             int sign = option.indexOf('=');
             if (option.startsWith("-D") && sign > 2) System.setProperty(option.substring(2, sign), option.substring(sign + 1));
         }
-        String file = System.getProperty(ServiceBuilderConfig.CONFIG_FILE_PROPERTY_NAME, "config.properties");
-        ServiceConfig config = ServiceBuilderConfig.builder().include(file).include(System.getProperties()).build().getConfig(ServiceConfig::builder);
-        if (config.isSecureZK()) {
-            ZKTLSUtils.setSecureZKClientProperties(config.getZkTrustStore(), JKSHelper.loadPasswordFrom(config.getZkTrustStorePasswordPath()));
-        }
-        return config;
+        return SegmentStoreCheck.serverConfig().getConfig(ServiceConfig::builder);
     }
 
     private static void log(String message) {

@@ -93,7 +93,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: operator
-        image: "pravegagen-operator:0.2.0"
+        image: "pravegagen-operator:0.3.0"
         imagePullPolicy: IfNotPresent
         args:
         - --leader-election-namespace=pravega

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LATEST = "7c1c3eb2"
+LATEST = "a4d1476d"
 
 
 def released_build(commit=LATEST):

@@ -40,7 +40,8 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
     {"PravegaCluster", "Service",
      "-pravega-controller -pravega-controller-external -pravega-controller-headless -pravega-segmentstore-headless"},
     {"PravegaCluster", "ConfigMap",
-     "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-topology -pravega-dashboard"},
+     "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-agent -pravega-topology "
+     "-pravega-dashboard"},
     {"PravegaCluster", "Secret", "-pravega-secrets"},
     {"PravegaCluster", "PrometheusRule", "-pravega"},
     {"PravegaCluster", "PersistentVolumeClaim PersistentVolume", "-tier2"},

@@ -16,6 +16,7 @@ void add_controller(const ControllerModel& model, Graph& graph);
 
 // The logging configuration that controller and segment store share.
 void add_logging(const ConfigModel& logging, const WorkloadModel& workload, Graph& graph);
+void add_agent(const ConfigModel& agent, const WorkloadModel& workload, Graph& graph);
 
 // The Secret of what was written inline.
 void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workload, Graph& graph);

@@ -7,6 +7,11 @@ void add_logging(const ConfigModel& logging, const WorkloadModel& workload, Grap
   graph.add(Component::pravega, Role::logging, workload.origin, build::config_map(logging, workload));
 }
 
+void add_agent(const ConfigModel& agent, const WorkloadModel& workload, Graph& graph) {
+  graph.add(Component::pravega, Role::agent, workload.origin,
+            kube::ConfigMap{build::metadata(agent.name, workload, agent.labels), {}, agent.data});
+}
+
 void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workload, Graph& graph) {
   graph.add(Component::pravega, Role::secret, workload.origin,
             kube::Secret{build::metadata(secrets.name, workload, secrets.labels), secrets.data});

@@ -30,6 +30,7 @@ kube::PodTemplate segment_store_pod(const SegmentStoreModel& model) {
   kube::PodTemplate pod = build::pod(model.workload);
   kube::Container container = segment_store_container(model);
   if (model.logging) build::mount_files(*model.logging, pod.spec, container);
+  if (model.agent) build::mount_files(*model.agent, pod.spec, container);
   if (model.topology_files) build::mount_files(*model.topology_files, pod.spec, container);
   if (model.users_file) build::mount_files(*model.users_file, pod.spec, container);
   build::add_secret_properties(model.workload, pod.spec, container);

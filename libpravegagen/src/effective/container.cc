@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/server_jar.h"
 #include "resources/operator_values.h"
 #include "schema/pass_through_type.h"
 #include "text/ascii.h"
@@ -171,6 +172,8 @@ std::vector<Setting> environment_of(const Value& container, const FindObject& fi
     }
   }
   for (const Value& item : items(at(container, "env"))) {
+    // The generated agent sets nothing, and the options keep their origin.
+    if (item.text_at("value") == server_jar::kJavaOptions) continue;
     const Value& source = at(item, "valueFrom");
     std::optional<Setting> variable = source.is_map() ? value_from(source, find) : with_variables_expanded(item.text_at("value"), out);
     if (!variable) continue;

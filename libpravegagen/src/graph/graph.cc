@@ -16,6 +16,7 @@ std::string_view role_text(Role role) {
     case Role::config_map: return "configMap";
     case Role::variables: return "variables";
     case Role::logging: return "logging";
+    case Role::agent: return "agent";
     case Role::topology: return "topology";
     case Role::users: return "users";
     case Role::secret: return "secret";
@@ -52,6 +53,7 @@ int rank(Role role) {
     case Role::users:
     case Role::secret:
     case Role::certificate:
+    case Role::agent:
     case Role::logging: return 1;
     case Role::volume: return 2;
     case Role::claim: return 3;

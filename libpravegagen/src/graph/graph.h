@@ -20,6 +20,7 @@ enum class Role : std::uint8_t {
   config_map,
   variables,  // the input's own ConfigMap that `envVars` names
   logging,
+  agent,
   topology,
   users,
   secret,

@@ -53,7 +53,11 @@ void body(Sink& sink, const ServiceAccount& account) {
 
 template <typename Sink>
 void body(Sink& sink, const ConfigMap& config) {
-  object(sink, config, [&] { text_map(sink, "data", config.data); }, kNothing);
+  const auto contents = [&] {
+    text_map(sink, "binaryData", config.binary_data);
+    text_map(sink, "data", config.data);
+  };
+  object(sink, config, contents, kNothing);
 }
 
 template <typename Sink>

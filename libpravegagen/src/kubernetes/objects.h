@@ -54,6 +54,7 @@ struct ConfigMap {
   static constexpr std::string_view kKind = "ConfigMap";
   ObjectMeta metadata;
   TextMap data;
+  TextMap binary_data = {};
 };
 
 struct ServiceAccount {

@@ -186,9 +186,9 @@ constexpr DeltaRow kRows[] = {
      "derives the sizes of journal files, entry logs and ledgers from the bookies' volumes, and frees their space within seconds",
      "with BookKeeper's defaults, sustained writes fill a 10Gi journal volume and stop the bookie", kProcesses, "0.1"},
     {"D43", "StatefulSet", "spec/template/spec/containers/*/command",
-     "frees a full journal volume before a bookie starts, and stops a bookie or segment store whose data is unknown to ZooKeeper",
-     "a new cluster on another cluster's long-term storage acknowledges writes that it cannot serve after a restart", kProcesses, "0.1"},
-    {"D44", "ConfigMap", "data/HANDOVER_JAR",
+     "frees a full journal volume before a bookie starts, and stops a bookie whose data is unknown to ZooKeeper",
+     "a bookie cannot start on a full journal volume, and it deletes the ledgers that ZooKeeper does not list", kProcesses, "0.1"},
+    {"D44", "StatefulSet", "spec/template/spec/containers/*/lifecycle",
      "moves the segment containers of a segment store to the other ones before it stops, and replaces a silent bookie after 10 seconds",
      "otherwise, each restart of a segment store and each silent bookie stalls a client with default retries for a minute", kProcesses,
      "0.1"},
@@ -208,6 +208,10 @@ constexpr DeltaRow kRows[] = {
      "limits the pause between a Pravega server's ZooKeeper retries to 10 seconds, and refreshes the controllers' health every second",
      "by default, they can pause for 155 seconds after the quorum returns, and a controller reports its readiness up to 10 seconds late",
      kProcesses, "0.1"},
+    {"D50", "StatefulSet|Deployment|ConfigMap", "+|spec/template/spec/containers/*/env",
+     "starts a controller or segment store only if its settings and long-term storage match the cluster's identity in ZooKeeper",
+     "with another container count, an empty volume or the storage of another cluster, Pravega starts and then loses data", kProcesses,
+     "0.3"},
 };
 
 bool matches(std::string_view pattern, std::string_view field) {

@@ -315,6 +315,7 @@ struct ControllerModel {
   WorkloadModel workload;
   ConfigModel config;
   std::optional<FilesModel> logging;
+  std::optional<FilesModel> agent;
   bool names_target_ports = false;
   std::optional<std::int32_t> max_surge;
   std::optional<std::int32_t> max_unavailable;
@@ -356,6 +357,7 @@ struct SegmentStoreModel {
   WorkloadModel workload;
   ConfigModel config;
   std::optional<FilesModel> logging;
+  std::optional<FilesModel> agent;
   bool names_target_ports = false;
   std::optional<ConfigModel> topology;  // It is set only if the bookies are in another namespace.
   std::optional<FilesModel> topology_files;
@@ -384,6 +386,7 @@ struct SegmentStoreModel {
 
 struct PravegaModel {
   std::optional<ConfigModel> logging;         // shared by both servers
+  std::optional<ConfigModel> agent;           // The values are in Base64.
   std::optional<ConfigModel> inline_secrets;  // what the user wrote into options and must not stay there
   ControllerModel controller;
   SegmentStoreModel segment_store;

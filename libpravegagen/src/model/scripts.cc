@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/server_jar.h"
 #include "model/shell_template.h"
 #include "text/ascii.h"
 #include "text/trim.h"
@@ -79,26 +80,13 @@ std::string bookie_start(bool is_apache) {
       {with_await_zookeeper(kBefore), is_apache ? kApache : "exec /bin/bash /opt/bookkeeper/scripts/pravega_entrypoint.sh bookie\n"});
 }
 
-std::string segment_store_start() {
-  constexpr std::string_view kScript =
-#include "shell/segment-store-start.sh.inc"
-      ;
-  return std::string(kScript);
-}
-
 std::string stop() { return std::string(kStop); }
 
 std::string segment_store_pre_stop() {
   constexpr std::string_view kScript =
 #include "shell/segment-store-handover.sh.inc"
       ;
-  return concat({kScript, kStop});
-}
-
-std::string_view handover_jar() {
-  return
-#include "model/handover_jar.inc"
-      ;
+  return concat({shell_script(kScript, {{"__JAR__", std::string(server_jar::kPath)}}), kStop});
 }
 
 // Every call has a time limit, since zu waits three minutes for a connection; the last one ends within 50 s. Server and hook

@@ -24,6 +24,8 @@ inline constexpr std::string_view kZookeeperReady = "flock -n /data setsid zooke
 
 // The exit code of a bookie or segment store that does not start, because ZooKeeper has no record of the data on its volumes.
 inline constexpr std::int64_t kUnknownDataExitCode = 78;
+// The exit code of a controller or segment store whose settings or storage contradict the cluster's identity (java/Refusal.java).
+inline constexpr std::int64_t kIdentityMismatchExitCode = 65;
 
 // The bookie's command, for bash. For Apache's image, it also replaces the entry point. It then uses the same variables, directories and
 // bookie ID as the entry point of Pravega's image, so that it can continue with that image's volumes.
@@ -32,17 +34,11 @@ inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // The command of the AutoRecovery container, for bash. It reads the bookies' variables, and its JVM options from AUTORECOVERY_OPTS.
 [[nodiscard]] std::string auto_recovery_start();
 
-// The command of a segment store whose long-term storage is a file system. It does not start on the files of another cluster.
-[[nodiscard]] std::string segment_store_start();
-
 // Any container's preStop: ends what its start script runs or waits in. For every shell.
 [[nodiscard]] std::string stop();
 
-// The segment store's preStop hook. It runs the JAR in the variable HANDOVER_JAR, and then continues like stop().
+// The segment store's preStop hook. It runs the handover, and then continues like stop().
 [[nodiscard]] std::string segment_store_pre_stop();
-
-// Returns the compiled form of java/Handover.java, in Base64.
-[[nodiscard]] std::string_view handover_jar();
 
 // ZooKeeper's preStop: leaves the ensemble when the member is being scaled away, and whatever fails, ends the server. The official
 // image lacks the program that the operator's has for it.

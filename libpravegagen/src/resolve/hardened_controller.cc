@@ -129,6 +129,7 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
   name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
+  model.agent = add_agent(resource, Component::controller, workload);
   model.names_target_ports = true;
   model.rest_port = kControllerRestPort;
   model.grpc_port = kGrpcPort;

@@ -23,6 +23,11 @@ inline constexpr std::string_view kLoggingFile = "logback.xml";
 [[nodiscard]] std::string config_checksum(const PravegaResource& resource, const TextMap& variables);
 [[nodiscard]] FilesModel logging_files(const PravegaResource& resource);
 
+// The ConfigMap with the JAR of the identity check and the handover. Its values are in Base64.
+[[nodiscard]] ConfigModel agent_config(const PravegaResource& resource, const Platform& platform);
+// Adds the identity check to the server's JAVA_OPTS, also if the input replaces that variable. Returns the mount of the JAR.
+[[nodiscard]] FilesModel add_agent(const PravegaResource& resource, Component component, WorkloadModel& workload);
+
 // What the start scripts of both servers are told, who wait for the given addresses first.
 [[nodiscard]] TextMap config_data(const PravegaResource& resource, std::string_view wait_for);
 

@@ -200,11 +200,11 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   if (pravega.segment_store_handover.value_or(true)) {
     static const kube::Command kHandOver = kube::shell(scripts::segment_store_pre_stop());
     workload.pre_stop = kHandOver;
-    model.config.data.set("HANDOVER_JAR", std::string(scripts::handover_jar()));
   }
   workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
   name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
+  model.agent = add_agent(resource, Component::segment_store, workload);
   model.names_target_ports = true;
   model.headless_service = names::segment_store_headless(resource.name, value_or_empty(pravega.segment_store_headless_svc_name_suffix));
   model.stateful_set_service = model.headless_service;

@@ -206,9 +206,9 @@ void resolve_long_term_storage(const PravegaResource& resource, const Platform& 
   } else {
     resolve_filesystem(resource, value_or_empty(storage.filesystem), platform, model);
   }
-  // The check is part of the command, because an init container does not run again when the server restarts.
-  if (option(model.config.data, "TIER2_STORAGE") == "FILESYSTEM")
-    model.workload.command = {"sh", "-c", scripts::segment_store_start(), "start"};
+  // Every volume has the same mount path, so the identity check needs this name to notice a move.
+  const std::string_view claim_name = model.storage_claim ? model.storage_claim->text_at("claimName") : "";
+  if (!claim_name.empty()) model.workload.env.push_back({"STORAGE_CLAIM", std::string(claim_name)});
 }
 
 }  // namespace pvg::hardened

@@ -58,6 +58,7 @@ inline constexpr std::string_view kAdminPod = "admin";               // The pod 
 [[nodiscard]] std::string segment_store_account(std::string_view cluster);
 [[nodiscard]] std::string inline_secrets(std::string_view cluster);
 [[nodiscard]] std::string logging_config(std::string_view cluster);
+[[nodiscard]] std::string agent_config(std::string_view cluster);
 [[nodiscard]] std::string storage_claim(std::string_view cluster);
 // A volume belongs to no namespace, so its name carries that of the claim.
 [[nodiscard]] std::string storage_volume(std::string_view namespace_, std::string_view cluster);

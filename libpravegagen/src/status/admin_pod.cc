@@ -8,6 +8,7 @@
 #include "graph/images.h"
 #include "model/job_pod.h"
 #include "model/placement.h"
+#include "model/server_jar.h"
 #include "resources/object_names.h"
 #include "resources/pravega_image.h"
 #include "text/trim.h"
@@ -51,6 +52,19 @@ Value admin_container(const Value& server, const std::string& rest_url, const Pl
   return out;
 }
 
+// The CLI does not need the identity check, and a cluster of an earlier release lacks the ConfigMap with its JAR.
+void remove_agent(Value& pod) {
+  const auto is_agent_volume = [](const Value& one) { return one.text_at("name") == server_jar::kVolume; };
+  Value& container = pod.find("containers")->items().front();
+  erase_if(pod.find("volumes")->items(), is_agent_volume);
+  erase_if(container.find("volumeMounts")->items(), is_agent_volume);
+  for (Value& variable : container.find("env")->items()) {
+    const std::string_view value = variable.text_at("value");
+    if (value.ends_with(server_jar::kAgentOption))
+      variable.set("value", std::string(value.substr(0, value.size() - server_jar::kAgentOption.size())));
+  }
+}
+
 // A ReadWriteOnce volume of long-term storage can be mounted only on the node of a running segment store.
 Value near_segment_stores(const Value& stores) {
   const Value term = Value::map({{"labelSelector", at(stores, {"spec", "selector"})}, {"topologyKey", "kubernetes.io/hostname"}});
@@ -76,6 +90,7 @@ Value admin_pod(std::string_view cluster, const ComparedObject& stores, const st
   Value& spec = object_at(pod, "spec");
   object_at(spec, "affinity").set("podAffinity", near_segment_stores(stores.tree));
   append(spec, "volumes", Value::map({{"emptyDir", Value::map({{"medium", "Memory"}})}, {"name", kVolume}}));
+  remove_agent(spec);
   reduce_to_client(stores, spec);
   return Value::map({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", at(pod, "metadata")}, {"spec", at(pod, "spec")}});
 }

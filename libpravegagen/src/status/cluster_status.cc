@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "compare/ownership.h"
 #include "resources/limits.h"
 #include "resources/object_names.h"
 #include "status/controller_uri.h"
@@ -60,6 +61,9 @@ class Judge {
     for (const ExpectedWorkload* workload : members_.expected) add_expected(*workload);
     check_auto_recovery();
     out_.findings.insert(out_.findings.end(), members_.shared.begin(), members_.shared.end());
+    for (const ObservedObject* object : members_.objects) {
+      if (object->workload && object->component == Component::bookie) check_removed_bookies(*object);
+    }
     if (out_.components.empty())
       find(title_of(out_.cluster.kind, out_.cluster.name),
            {Weight::waits, "NotThere", "no StatefulSet or Deployment was found for this cluster"});
@@ -215,6 +219,29 @@ class Judge {
          {Weight::blocks, "SeveralLeaders",
           listed(std::move(leaders)) + " lead separate ensembles, so clients see different data; stop no other member, and see "
                                        "\"ZooKeeper has two leaders\" in the manual"});
+  }
+
+  // A plan deletes the PVCs of the bookies that it has decommissioned. Other PVCs can remain for long, so they matter only with a symptom.
+  void check_removed_bookies(const ObservedObject& set) {
+    const std::int64_t wanted = set.workload->wanted;
+    std::int64_t previous = wanted;
+    for (const ObservedObject* claim : members_.objects) {
+      const std::int64_t ordinal = claim->kind == "PersistentVolumeClaim" && claim->troubles.empty() ? ordinal_of(claim->name) : -1;
+      if (ordinal >= 0 && claim->name.ends_with(concat({"-", set.name, "-", std::to_string(ordinal)})))
+        previous = std::max(previous, ordinal + 1);
+    }
+    const bool stops_writes = members_.lacks_bookies;
+    const bool may_hide_entries = previous - wanted > 1 && out_.data && out_.data->under_replicated_ledgers > 0;
+    if (previous == wanted || set.workload->ready < wanted || !(stops_writes || may_hide_entries)) return;
+    const std::string in_namespace = out_.cluster.namespace_.empty() ? "" : " -n " + out_.cluster.namespace_;
+    const std::string message =
+        concat({"the StatefulSet was scaled from ", std::to_string(previous), " to ", std::to_string(wanted),
+                " bookies without decommissioning them; keep their PVCs, which can have the only replicas of some entries"});
+    out_.findings.insert(out_.findings.begin(),
+                         {title_of(set.kind, set.name),
+                          {Weight::blocks, "BookiesRemoved", message, "To bring them back"},
+                          concat({"kubectl scale statefulset ", set.name, " --replicas=", std::to_string(previous), in_namespace}),
+                          false});
   }
 
   // This finding only explains the consequence. Those of the pod have the cause, and decide whether a user must act.

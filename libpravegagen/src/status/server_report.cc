@@ -208,6 +208,8 @@ void observe_last_exit(const Value& tree, ObservedObject& pod) {
     add_cause({Weight::blocks, "MetadataMissing",
                concat({trim(exit.text_at("message")), " If they are lost, see \"Disaster recovery\" in the manual."})},
               pod);
+  } else if (at(exit, "exitCode") == Value(scripts::kIdentityMismatchExitCode)) {
+    add_cause({Weight::blocks, "IdentityMismatch", std::string(trim(exit.text_at("message")))}, pod);
   } else if (pod.component == Component::bookie || pod.component == Component::zookeeper) {
     observe_crash_log(exit.text_at("message"), pod);
   }

@@ -47,6 +47,7 @@ void judge_writable_bookies(const LedgerNeeds& needs, ClusterMembers& cluster) {
   const std::int64_t writable = health->data->writable_bookies.value_or(std::max<std::int64_t>(possible, 0));
   cluster.has_writable_bookies = writable >= needed;
   if (cluster.has_writable_bookies) return;
+  cluster.lacks_bookies = possible < needed;
   cluster.shared.push_back(
       {concat({health->cluster.kind, "/", health->cluster.name}),
        {possible - blocked < needed ? Weight::blocks : Weight::waits, "TooFewWritableBookies",

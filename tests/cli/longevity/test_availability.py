@@ -23,7 +23,7 @@ def bookie_patch(**fields):
 def test_handover_can_be_turned_off(enabled):
     objects = render({f"{PV}.segmentStoreHandover": enabled})
     hook = pod(objects, STORES)["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][-1]
-    assert ("HANDOVER_JAR" in hook) == ("HANDOVER_JAR" in objects[STORE_CONFIG]["data"]) == enabled
+    assert ("pravegagen.Handover" in hook) == enabled
 
 
 @pytest.mark.parametrize("hook", [{"exec": {"command": ["true"]}}, {"httpGet": {"port": 6061}}, {"sleep": {"seconds": 5}}])

@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 import unittest
 
-from deployment import BOOKIES, STORES, pod, render
+from deployment import BOOKIES, pod, render
 
 INSTANCE = "11111111-2222-3333-4444-555555555555"
 MISSING, UNREACHABLE = "echo Node does not exist: /x; exit 1", "echo KeeperErrorCode = ConnectionLoss for /x; exit 1"
@@ -33,11 +33,11 @@ class StartScripts(unittest.TestCase):
     def start(self, workload, answers, **env):
         """Each call of Java runs the next answer."""
         self.put("answers", "".join(f"{answer}\n" for answer in answers).encode())
-        self.program("java", 'echo "$@" >arguments; cat >input; answer=$(head -n 1 answers); sed -i 1d answers; eval "$answer"')
+        self.program("java", 'answer=$(head -n 1 answers); sed -i 1d answers; eval "$answer"')
         container = pod(self.objects, workload)["containers"][0]
         command = [re.sub(r"/opt/\S+entrypoint.sh", "./entrypoint", word).replace("/dev/termination-log", "message") for word in container["command"]]
         env = {**self.objects[f"ConfigMap/{container['envFrom'][0]['configMapRef']['name']}"]["data"], "PATH": f"{self.root}:{os.environ['PATH']}",
-               "BK_journalDirectories": "j", "BK_ledgerDirectories": "l0,l1", "NFS_MOUNT": "tier2", **env}
+               "BK_journalDirectories": "j", "BK_ledgerDirectories": "l0,l1", **env}
         done = subprocess.run([*command, *container.get("args", [])], cwd=self.root, env=env, input="", capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual((self.root / "answers").read_text(), "")
         self.assertEqual("started" in done.stdout, done.returncode == 0, done)
@@ -85,18 +85,3 @@ class StartScripts(unittest.TestCase):
         for answer, code in ((f"echo {INSTANCE}", 0), (MISSING, 78), (f"echo {INSTANCE.replace('1', 'a')}", 78)):
             self.assertEqual(self.start(BOOKIES, [UNREACHABLE, answer]).returncode, code)
         self.assertIn("Keep the bookies' volumes", (self.root / "message").read_text())
-
-    def test_segment_store_needs_metadata_for_used_storage(self):
-        self.assertIn("started segmentstore", self.start(STORES, []).stdout)
-        self.put("tier2/_system/containers/_sysjournal.epoch1.container0.file1")
-        self.assertEqual(self.start(STORES, [UNREACHABLE, "echo Something else; exit 1", "true"]).returncode, 0)
-        self.assertEqual(self.start(STORES, [UNREACHABLE, MISSING]).returncode, 78)
-        self.assertIn("use empty storage", (self.root / "message").read_text())
-
-    def test_segment_store_uses_its_effective_options(self):
-        self.put("other/_system/containers/file")
-        self.put("password", b'se"cret\n')
-        self.start(STORES, ["true"], PRAVEGA_SEGMENTSTORE_OPTS="-Dfilesystem.root=other -Dbookkeeper.zkMetadataPath=/own -Dx='a b' "
-                   "-Dpravegaservice.secureZK=true -Dpravegaservice.zk.connect.security.tls.trustStore.pwd.location=password")
-        self.assertRegex((self.root / "arguments").read_text(), r"client.secure=true .* -server zk-0.zk-headless:2181,\S+ stat /pravega/pv/own$")
-        self.assertEqual((self.root / "input").read_text(), '"-Dzookeeper.ssl.trustStore.password=se\\"cret"\n')

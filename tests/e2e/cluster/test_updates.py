@@ -9,13 +9,14 @@ from collections.abc import Iterator
 
 from harness.cluster import ROOT
 from harness.deployment import Deployment
+from harness.identity import recorded_identity
 from harness.load import slow_writer, summary
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import AUTO_RECOVERY, BK, BOOKIE, FIRST_BOOKIE, POLICIES, PRAVEGA_BOOKIES, TWO_COPIES, Settings
+from harness.settings import BK, BOOKIE, POLICIES, PRAVEGA_BOOKIES, STORE, TWO_COPIES, Settings
 from harness.with_operator import KINDS, apply_resources, install_crds, install_operator, stored_resources, wait_ready
 
-OLDEST, LATEST = "69744f7", "7c1c3eb2"
+OLDEST, LATEST = "69744f7", "a4d1476d"
 
 
 def prepare_guarded(site: Deployment) -> None:
@@ -53,16 +54,15 @@ def install_latest(site: Deployment, settings: Settings) -> str:
 
 @contextlib.contextmanager
 def updated(site: Deployment) -> Iterator[None]:
-    """The block must replace every bookie, and the new pod of AutoRecovery must become the auditor."""
+    """The block must replace every segment store, and give the cluster its identity."""
     writer = slow_writer(site)
-    old_bookies = site.uids("pods", BOOKIE)
+    old_stores = site.uids("pods", STORE)
+    check_equal("the released cluster has no identity", recorded_identity(site), {})
     with timed("updated"):
         yield
         site.wait(900)
-    require(not old_bookies & site.uids("pods"), "a bookie was not replaced")
-    request = r"exec 3<>/dev/tcp/localhost/8080; printf 'GET /api/v1/autorecovery/who_is_auditor HTTP/1.0\r\n\r\n' >&3; cat <&3"
-    auditor = site.kubectl("exec", FIRST_BOOKIE, "--", "bash", "-c", request)
-    require(f"{AUTO_RECOVERY}-" in auditor, f"the new pod is not the auditor: {auditor}")
+    require(not old_stores & site.uids("pods"), "a segment store was not replaced")
+    require("pravegaservice.container.count" in recorded_identity(site), "the update has recorded no identity")
     report(summary(writer.stop()))
 
 

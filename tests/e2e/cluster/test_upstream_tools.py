@@ -104,7 +104,7 @@ class Disaster:
         with timed("the storage is copied"):
             self.copy_storage()
         with timed("the admin CLI recovers the containers"):
-            counts = follow(site, "python3", "recover-from-storage").split()
+            counts = follow(site, "cluster.identity", "python3", "recover-from-storage").split()
             require(counts[-2:] == [str(CONTAINERS)] * 2, (site.folder / "salvage.log").read_text()[-3000:])
         with timed("the cluster starts"):
             follow(site, "pravegagen apply")

@@ -14,6 +14,8 @@ from harness.settings import PV, STORAGE, Settings, options
 OUTSIDE = "10.0.0.1"  # Pods reach these servers at this address.
 SECOND_ADDRESS = "10.0.0.2"
 PORTS = itertools.count(9001)  # HDFS uses port 9000.
+S3_SIGNATURE = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
+AZURITE_KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="  # This is the emulator's published key.
 
 
 def start_server(site: Deployment, program: str, port: int, *arguments: object) -> None:
@@ -32,8 +34,7 @@ def start_s3(site: Deployment) -> str:
     """Creates the bucket my-streams and the Secret s3. Returns the endpoint."""
     port = next(PORTS)
     start_server(site, "moto_server", port, "-H", OUTSIDE, "-p", port)
-    signed_by = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
-    site.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", signed_by, f"http://{OUTSIDE}:{port}/my-streams")
+    site.cluster.inside("curl", "-fsS", "-X", "PUT", "-H", S3_SIGNATURE, f"http://{OUTSIDE}:{port}/my-streams")
     site.apply(secret("s3", {"ACCESS_KEY_ID": "a", "SECRET_KEY": "b"}))
     return f"http://{OUTSIDE}:{port}"
 
@@ -46,9 +47,8 @@ def azure(site: Deployment) -> Settings:
     port = next(PORTS)
     start_server(site, "azurite-blob", port, "--blobHost", OUTSIDE, "--blobPort", port, "--location", site.directory("storage"),
                  "--skipApiVersionCheck", "--disableTelemetry")
-    key = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="  # This is the emulator's published key.
     endpoint = f"http://{OUTSIDE}:{port}/devstoreaccount1"
-    site.apply(secret("storage", {"CONNECTION_STRING": f"DefaultEndpointsProtocol=http;AccountName=devstoreaccount1;AccountKey={key};BlobEndpoint={endpoint};"}))
+    site.apply(secret("storage", {"CONNECTION_STRING": f"DefaultEndpointsProtocol=http;AccountName=devstoreaccount1;AccountKey={AZURITE_KEY};BlobEndpoint={endpoint};"}))
     return {STORAGE: {"azure": {"container": "streams", "credentialsSecret": "storage", "endpoint": endpoint}}, **options({"azure.container.create": "true"})}
 
 

@@ -23,13 +23,13 @@ WRITES: dict[str, Any] = {"only": "verify", "mebibytes": 1 << 20, "event_bytes":
 ON_FIRST_NODE = {"nodeName": "node-1"}
 
 
-def install_available(site: Deployment, settings: Settings | None = None) -> None:
+def install_available(site: Deployment, settings: Settings | None = None, program: str = "pravegagen") -> None:
     """The first node runs only the clients."""
     shutil.copy(INPUTS / "availability.yaml", site.folder / "cluster.yaml")
     site.kubectl("cordon", "node-1")
     site.settings.update(settings or {})
     with timed("installed"):
-        site.apply_manifests()
+        site.apply_manifests(program)
         site.await_installation()
 
 

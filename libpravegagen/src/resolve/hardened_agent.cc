@@ -1,0 +1,61 @@
+// The Java agent that checks the cluster's identity in controllers and segment stores.
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "model/server_jar.h"
+#include "resolve/hardened_pravega.h"
+#include "resources/component.h"
+#include "resources/object_names.h"
+#include "text/trim.h"
+
+namespace pvg::hardened {
+
+namespace {
+
+constexpr std::string_view kJavaOptionsVariable = "JAVA_OPTS";
+
+auto find_variable(Value::List& env, std::string_view name) {
+  return std::ranges::find(env, name, [](const Value& one) { return one.text_at("name"); });
+}
+
+// Returns false if the list does not set JAVA_OPTS.
+bool add_agent_to_own_options(Value::List& env) {
+  const auto own = find_variable(env, kJavaOptionsVariable);
+  if (own == env.end()) return false;
+  if (own->find("valueFrom") == nullptr) {
+    own->set("value", concat({own->text_at("value"), server_jar::kAgentOption}));
+    return true;
+  }
+  own->set("name", "GIVEN_JAVA_OPTS");
+  env.push_back(Value::map({{"name", kJavaOptionsVariable}, {"value", concat({"$(GIVEN_JAVA_OPTS)", server_jar::kAgentOption})}}));
+  return true;
+}
+
+}  // namespace
+
+ConfigModel agent_config(const PravegaResource& resource, const Platform& platform) {
+  return {names::agent_config(resource.name),
+          instance_labels(App::pravega, "", resource.name, platform),
+          {{server_jar::kFile, server_jar::kBase64}}};
+}
+
+// The checksum of the pods omits the JAR, because each start and each handover reads the current file.
+FilesModel add_agent(const PravegaResource& resource, Component component, WorkloadModel& workload) {
+  Value::List env = items(workload.pass_through.extra_env);
+  if (component == Component::controller && find_variable(env, "POD_NAMESPACE") == env.end()) {
+    const Value field = Value::map({{"apiVersion", "v1"}, {"fieldPath", "metadata.namespace"}});
+    env.push_back(Value::map({{"name", "POD_NAMESPACE"}, {"valueFrom", Value::map({{"fieldRef", field}})}}));
+  }
+  if (!add_agent_to_own_options(env)) env.push_back(Value::map({{"name", kJavaOptionsVariable}, {"value", server_jar::kJavaOptions}}));
+  workload.pass_through.extra_env = Value(std::move(env));
+  if (at(workload.pod_patch, {"spec", "containers"}).is_list()) {
+    for (Value& container : workload.pod_patch.find("spec")->find("containers")->items()) {
+      const bool sets_variables = is_server_container(container.text_at("name")) && at(container, "env").is_list();
+      if (sets_variables) add_agent_to_own_options(container.find("env")->items());
+    }
+  }
+  return {std::string(server_jar::kVolume), names::agent_config(resource.name), std::string(server_jar::kDirectory), {}};
+}
+
+}  // namespace pvg::hardened
