@@ -34,7 +34,7 @@ struct Finding {
   FieldPath field = {};     // The field of the custom resource that usually causes the change, if there is one.
   std::string object = {};  // A custom resource or one of its objects, as "Kind/name".
   ClusterName cluster = {};
-  std::vector<std::string> aliases = {};  // Other --accept values that match this finding.
+  std::vector<std::string> aliases = {};  // Other --accept values with the same code: the custom resource and its workloads.
   const Document* resource = nullptr;     // The custom resource: the new one, or the old one if the new input lacks it.
   std::string workload = {};              // The first workload of the custom resource, if the finding is about that resource.
 

@@ -24,18 +24,12 @@ std::optional<std::int64_t> ack_quorum(const ComparedObject& bookies, Comparison
 }
 
 // The `remaining` bookies must take over the ledgers.
-void check_auto_recovery(const ComparedObject& leaving, const ComparedObject& remaining, Comparison& comparison) {
+void check_auto_recovery(const ComparedObject& remaining, Comparison& comparison) {
   if (comparison.new_server(remaining).config.auto_recovery) return;
   comparison.report_cluster(remaining,
-                            {Verdict::data_loss,
-                             Code::fewer_bookies,
-                             "autoRecovery",
+                            {Verdict::data_loss, Code::fewer_bookies, "autoRecovery",
                              "auto-recovery is disabled, so nothing would restore the replicas of a bookie that fails during its removal",
-                             "set spec.autoRecovery of the BookkeeperCluster to true, and apply that change before you remove bookies",
-                             {},
-                             {},
-                             {},
-                             {accept_key(Code::fewer_bookies, title(leaving))}});
+                             "set spec.autoRecovery of the BookkeeperCluster to true, and apply that change before you remove bookies"});
 }
 
 void check_bookie_count(const Cluster& cluster, Comparison& comparison) {
@@ -46,7 +40,7 @@ void check_bookie_count(const Cluster& cluster, Comparison& comparison) {
     const std::int64_t before = replicas_of(*set).value_or(1);
     const std::int64_t after = now == nullptr ? 0 : replicas_of(*now).value_or(before);
     if (after >= before) continue;
-    check_auto_recovery(*set, *cluster.after.front(), comparison);
+    check_auto_recovery(*cluster.after.front(), comparison);
     // A StatefulSet that is no longer rendered has its own finding.
     if (now == nullptr) continue;
     scaled_away += before - after;
@@ -82,7 +76,7 @@ void check_replaced_bookies(Comparison& comparison) {
       if (other->second.after.empty()) continue;
       const ComparedObject& remaining = *other->second.after.front();
       if (match_ledgers(comparison.new_server(remaining).config, ledgers) != Match::different) {
-        check_auto_recovery(leaving, remaining, comparison);
+        check_auto_recovery(remaining, comparison);
       }
     }
   }

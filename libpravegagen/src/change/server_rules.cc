@@ -155,15 +155,6 @@ class ServerRules {
                             ": a different ensemble does not have the cluster's metadata, so the cluster would start empty"}),
                     "set spec.zookeeperUri back to " + before + "; pravegagen cannot check whether both addresses reach the same ensemble",
                     {"spec", "zookeeperUri"}};
-    // In released versions, one --accept value covered all servers that leave an ensemble, or that follow a moved ZookeeperCluster.
-    for (const Finding& other : comparison_.findings) {
-      const bool is_target =
-          other.cluster.kind == kZookeeperCluster.kind && names_zookeeper(new_.ensemble, {other.cluster.name, other.cluster.namespace_});
-      if (other.code == Code::resource_gone && is_target) finding.aliases.push_back(other.key());
-      if (other.subject == finding.subject && other.cluster.namespace_ == workload_.namespace_) {
-        finding.aliases.push_back(other.aliases.front());
-      }
-    }
     report(std::move(finding));
   }
 

@@ -102,11 +102,6 @@ class LongTermStorageRules {
                           "then copy the data, and only then apply this change"
                         : "check that both values refer to the same store; otherwise stop the cluster, and then copy the data",
                     {"spec", "pravega", "longtermStorage"}};
-    // Released versions reported the options of these storage types under another code in a live plan.
-    const auto has_options = [](const std::string& type) { return type == "S3" || type == "AZURE" || type == "GCP"; };
-    if (has_options(old_.storage.type) || has_options(new_.storage.type)) {
-      finding.aliases.push_back(accept_key(Code::immutable_option, title(workload_)));
-    }
     comparison_.report_cluster(workload_, std::move(finding));
   }
 
