@@ -118,7 +118,8 @@ def test_flags_that_change_the_input(run):
 @pytest.mark.parametrize("damage", ["---\n{", "---\napiVersion: v1\nkind: Service\n", "---\njust: text\n", "---\n- 1\n"])
 def test_damaged_manifests(run, damage):
     write("old.yaml", run("render", "cluster.yaml").stdout + damage)
-    assert findings(run, "--old=old.yaml", "cluster.yaml") == ["PVG1909"]
+    assert findings(run, "--old=old.yaml", "cluster.yaml", code=3) == ["PVG1909"]
+    assert findings(run, "--strict", "--old=old.yaml", "--accept=PVG1909", "cluster.yaml") == []
     assert run("plan", "--old=old.yaml", "cluster.yaml", code=3).stdout == ""
 
 
@@ -141,3 +142,106 @@ def test_fleet(run, old):
     assert "2 deployments, 1 unchanged" in report
     pathlib.Path("fleet/b.yaml").rename("fleet/c.yaml")
     assert "== c (new, compared with b)" in run("validate", "--fleet=fleet", *old).stderr
+
+
+MOVE = ["--set=PravegaCluster.spec.pravega.longtermStorage.s3.bucket=other", "s3.yaml"]
+PARTS = {
+    "workloads": lambda item: item["kind"] in ("StatefulSet", "Deployment"),
+    "no StatefulSets": lambda item: item["kind"] != "StatefulSet",
+    "no segment stores": lambda item: "segment" not in item["metadata"]["name"],
+}
+
+
+@pytest.fixture
+def manifests(run):
+    write("s3.yaml", run("init", "--size=small", "--storage=s3").stdout.replace("example-streams", "acme"))
+    return run("render", "s3.yaml").stdout
+
+
+def write_part(name, manifests, is_kept):
+    write(name, yaml.safe_dump_all(filter(is_kept, yaml.safe_load_all(manifests))))
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_incomplete_manifests_keep_the_findings_of_the_input(run, manifests, part):
+    write_part("part.yaml", manifests, PARTS[part])
+    old = ["--old=s3.yaml", "--old=part.yaml"]
+    assert findings(run, *old, "s3.yaml") == []
+    assert findings(run, *old, *MOVE, code=3) == ["PVG1907"]
+    assert "PVG1907" in run("plan", *old, *MOVE, code=1).stdout
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_incomplete_manifests_fail_without_the_input(run, manifests, part):
+    write_part("part.yaml", manifests, PARTS[part])
+    assert "PVG1909" in findings(run, "--old=part.yaml", *MOVE, code=3)
+    assert "--accept PVG1909=PravegaCluster/pravega" in run("plan", "--old=part.yaml", *MOVE, code=1).stdout
+
+
+def test_a_checksum_replaces_a_missing_config_map(run, manifests):
+    write_part("part.yaml", manifests, PARTS["workloads"])
+    assert findings(run, "--old=part.yaml", "s3.yaml") == []
+    assert "PVG1909" not in findings(run, "--old=part.yaml", "--accept=PVG1909=PravegaCluster/pravega", *MOVE)
+
+
+@pytest.mark.usefixtures("manifests")
+def test_manifests_that_already_have_the_change(run):
+    write("new.yaml", run("render", *MOVE).stdout)
+    assert findings(run, "--old=s3.yaml", "--old=new.yaml", *MOVE, code=3) == ["PVG1907"]
+
+
+def test_a_plan_decommissions_bookies_that_the_manifests_omit(run):
+    write_part("part.yaml", run("render", "cluster.yaml").stdout, lambda item: item["metadata"]["name"] != "bookkeeper-bookie-c")
+    larger = ["--old=cluster.yaml", "--old-set=BookkeeperCluster.spec.replicas=9", "cluster.yaml"]
+    assert "Decommission bookie bookkeeper-bookie-c-2" in run("plan", "--old=part.yaml", *larger).stdout
+
+
+def test_damaged_manifests_keep_the_findings_of_the_input(run, manifests):
+    write("conflict.yaml", "<<<<<<< HEAD\n" + manifests)
+    old = ["--old=s3.yaml", "--old=conflict.yaml"]
+    assert findings(run, *old, *MOVE, code=3) == ["PVG1907", "PVG1909"]
+    assert findings(run, *old, "--accept=PVG1909", *MOVE, code=3) == ["PVG1907"]
+
+
+def test_a_kustomization_needs_no_kind(run, manifests):
+    write("old/manifests.yaml", manifests)
+    write("old/kustomization.yaml", "resources: [manifests.yaml]\n")
+    assert findings(run, "--old=s3.yaml", "--old=old", *MOVE, code=3) == ["PVG1907"]
+
+
+def test_an_invalid_input_needs_the_manifests_of_every_cluster(run, manifests):
+    write_part("part.yaml", manifests, lambda item: item["metadata"]["name"].startswith("zookeeper"))
+    write("old.yaml", pathlib.Path("s3.yaml").read_text().replace("bucket: acme", "bucket: [acme]"))
+    assert findings(run, "--old=old.yaml", "--old=part.yaml", *MOVE, code=3) == ["PVG1909"]
+
+
+@pytest.mark.usefixtures("manifests")
+@pytest.mark.parametrize("damage", ["{", "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nspec: 1\n"])
+def test_a_repair_of_one_file_still_compares_the_others(run, damage):
+    for item in yaml.safe_load_all(pathlib.Path("s3.yaml").read_text()):
+        write(f"new/{item['kind']}.yaml", yaml.safe_dump(item))
+    shutil.copytree("new", "old")
+    write("old/ZookeeperCluster.yaml", damage)
+    assert findings(run, "--old=old", "new", code=3) == ["PVG1909"]
+    assert findings(run, "--old=old", "--accept=PVG1909", "new") == []
+    assert findings(run, "--old=old", "--accept=PVG1909", MOVE[0], "new", code=3) == ["PVG1907"]
+
+
+def test_an_empty_directory_is_no_previous_input(run):
+    pathlib.Path("old").mkdir()
+    assert findings(run, "--old=old", "cluster.yaml", code=3) == ["PVG1909"]
+
+
+@pytest.mark.usefixtures("manifests")
+def test_accept_does_not_cover_another_code(run):
+    words = ["--old=s3.yaml", "--accept=PVG1903=StatefulSet/pravega-pravega-segment-store", *MOVE]
+    assert findings(run, *words, code=3) == ["PVG1907"]
+    assert "PVG1907" in run("plan", *words, code=1).stdout
+
+
+@pytest.mark.usefixtures("manifests")
+@pytest.mark.parametrize("key", ["PVG1906=ZookeeperCluster/other", "PVG1907=BookkeeperCluster/bookkeeper", "PVG1907=StatefulSet/bookkeeper-bookie"])
+def test_accept_does_not_cover_another_resource(run, key):
+    write("renamed.yaml", pathlib.Path("s3.yaml").read_text().replace("name: zookeeper", "name: other").replace("zookeeper-client", "other-client"))
+    report = run("validate", "--old=s3.yaml", f"--accept={key}", "renamed.yaml", code=3).stderr
+    assert "--accept PVG1907=PravegaCluster/pravega" in report

@@ -23,6 +23,8 @@ int validate_inputs(const Arguments& arguments) {
   Inputs old;
   if (arguments.has_list("old")) {
     if (const Failure failure = read_old_inputs(arguments, old)) return io_failure(*failure);
+    // Without any previous file, the library would not check the change. Only a new deployment of a fleet has no --old.
+    if (old.list.empty() && !arguments.list("old").empty()) old.list.push_back({arguments.list("old").front(), "---\n"});
   }
 
   const pravegagen::Result result = call("validate", request, inputs.list, old.list);
@@ -60,7 +62,8 @@ Command validate_command() {
           "With --old, also check the change from the previous input. The previous input can be an earlier version of your files, or the "
           "output of 'kubectl get -o yaml' for the custom resources.\n\n"
           "--old also accepts previously rendered manifests, instead of the previous input or in addition to it. The check then sees the "
-          "restarts that a new release of pravegagen causes (PVG1926).\n\n"
+          "restarts that a new release of pravegagen causes (PVG1926). If the previous files are unreadable or incomplete, the check fails "
+          "(PVG1909).\n\n"
           "Changes such as moving long-term storage or editing an immutable field are errors. Removing at least as many bookies as the ack "
           "quorum is also an error (PVG1908); if 'pravegagen apply' will carry out that change, acknowledge it with --accept. A smaller "
           "scale-down and removing a cluster (PVG1906) are only warnings. Use --strict to treat these warnings as errors.\n\n"

@@ -39,6 +39,28 @@ void check_servers(const Cluster& cluster, Comparison& comparison) {
   }
 }
 
+// Returns an object that the previous manifests of a cluster must contain but do not, or an empty text. AutoRecovery is optional.
+std::string missing_manifest(const Cluster& cluster, const Comparison& comparison) {
+  for (const ComparedObject* workload : cluster.after) {
+    const auto runs_same_server = [&](const ComparedObject* old) { return container_name(*old) == container_name(*workload); };
+    if (workload->node->component == Component::auto_recovery) continue;
+    if (std::ranges::none_of(cluster.before, runs_same_server)) return title(*workload);
+    if (comparison.has_unknown_config(*workload)) return "the ConfigMap of " + title(*workload);
+  }
+  return {};
+}
+
+// The other rules would treat a missing workload as new, and a missing ConfigMap as unchanged.
+void check_manifests(const Cluster& cluster, Comparison& comparison) {
+  const auto is_manifest = [&](const ComparedObject* old) { return old->node == nullptr && comparison.old_context.find(*old) == nullptr; };
+  const std::string missing = std::ranges::any_of(cluster.before, is_manifest) ? missing_manifest(cluster, comparison) : "";
+  if (missing.empty()) return;
+  comparison.report_cluster(*cluster.after.front(),
+                            {Verdict::data_loss, Code::old_input_unusable, "",
+                             concat({"the previous manifests lack ", missing, ", so a change that loses data would not be detected"}),
+                             "pass all previous manifests, or the previous input too, with another --old"});
+}
+
 }  // namespace
 
 std::string_view verdict_text(Verdict verdict) {
@@ -145,10 +167,8 @@ void Comparison::report_object(const ComparedObject& object, Finding finding) {
   const bool remains = cluster != clusters.end() && !cluster->second.after.empty();
   const Node* node = remains ? cluster->second.after.front()->node : object.node;
   finding.resource = node == nullptr ? nullptr : node->origin;
-  // Released versions named either the custom resource or the object in --accept, depending on the command.
-  const std::string code = code_text(finding.code) + "=";
-  finding.aliases.push_back(code + title(object));
-  finding.aliases.push_back(concat({code, finding.cluster.kind, "/", finding.cluster.name}));
+  finding.aliases.push_back(accept_key(finding.code, title(object)));
+  finding.aliases.push_back(accept_key(finding.code, concat({finding.cluster.kind, "/", finding.cluster.name})));
   const std::string identity =
       concat({finding.key(), " ", finding.cluster.namespace_, " ", verdict_text(finding.verdict), finding.subject});
   const auto [place, is_new] = reported_.emplace(identity, findings.size());
@@ -160,7 +180,6 @@ void Comparison::report_object(const ComparedObject& object, Finding finding) {
 void Comparison::report_cluster(const ComparedObject& object, Finding finding) {
   const ClusterName cluster = cluster_of(object);
   finding.object = concat({cluster.kind, "/", cluster.name});
-  // Released versions named the first workload that has the setting, which is not always the one that reads it.
   if (const auto found = clusters.find(cluster); found != clusters.end() && !found->second.after.empty()) {
     finding.workload = title(*found->second.after.front());
     for (const ComparedObject* workload : found->second.after) finding.aliases.push_back(accept_key(finding.code, title(*workload)));
@@ -172,6 +191,7 @@ std::vector<Finding> findings(const Input& input) {
   Comparison comparison(input);
   if (!input.before.objects.empty()) check_identities(comparison);
   for (const auto& [name, cluster] : comparison.clusters) {
+    check_manifests(cluster, comparison);
     if (cluster.is_changed) check_servers(cluster, comparison);
   }
   check_replicas(comparison);

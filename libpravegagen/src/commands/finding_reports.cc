@@ -155,6 +155,10 @@ std::vector<Diagnostic> FindingReports::locate(const std::vector<change::Finding
     const Document* origin = compiled == nullptr ? origins[cluster_of(object)] : compiled->node->origin;
     if (ChangedGroup* group = origin == nullptr ? nullptr : group_of(origin)) group->state.before.push_back(object);
   }
+  for (const ComparedObject& object : state_.recompiled) {
+    if (ChangedGroup* group = object.node->origin == nullptr ? nullptr : group_of(object.node->origin))
+      group->state.recompiled.push_back(object);
+  }
   const DocumentPair configs = {before.program.render_config, now_.program.render_config};
   for (auto& entry : groups) {
     ChangedGroup& group = entry.second;

@@ -30,6 +30,14 @@ void add_leaves(Document document, std::vector<Document>& out) {
   }
 }
 
+// A kustomization needs neither apiVersion nor kind.
+bool is_kustomization(const Document& document, const std::vector<Source>& sources) {
+  const std::string_view name = file_name(sources[document.source]);
+  return document.root.text_at("kind").empty() && (name == "kustomization.yaml" || name == "kustomization.yml");
+}
+
+bool is_cluster_resource(const Value& root) { return is_our_resource(root) && root.text_at("kind").ends_with("Cluster"); }
+
 bool is_rendered_server(const Value& object) {
   const std::string_view kind = object.text_at("kind");
   return (kind == "StatefulSet" || kind == "Deployment") && has_our_marks(object) && effective::server_container(object) != nullptr;
@@ -88,7 +96,25 @@ void align_namespaces(std::vector<ComparedObject>& manifests, const Run& now, co
   }
 }
 
+// A plan must update a StatefulSet that the previous input proves to exist, and not create it. If the edit leaves the StatefulSet
+// unchanged, it can instead be one that only this release renders. The change rules also need the ConfigMaps.
+void add_omitted_objects(PreviousState& state) {
+  const ObjectIndex desired(state.after);
+  const ObjectIndex known(state.before);
+  std::vector<ComparedObject> omitted;
+  for (const ComparedObject& object : state.recompiled) {
+    if (known.find(object) != nullptr) continue;
+    if (object.kind == "ConfigMap") state.context.push_back(object);
+    if (object.kind != "StatefulSet") continue;
+    const ComparedObject* same = desired.find(object);
+    if (same == nullptr || !filled_differences({object}, {*same}).empty()) omitted.push_back(object);
+  }
+  state.before.insert(state.before.end(), omitted.begin(), omitted.end());
+}
+
 }  // namespace
+
+std::string_view file_name(const Source& source) { return std::string_view(source.name).substr(source.name.find_last_of("/\\") + 1); }
 
 PreviousFiles sort_previous_files(const std::vector<Source>& sources, std::size_t begin) {
   // This search saves a second parse of most previous inputs.
@@ -98,11 +124,12 @@ PreviousFiles sort_previous_files(const std::vector<Source>& sources, std::size_
   std::vector<Document> parsed;
   for (std::size_t i = begin; i < sources.size(); ++i) read_with_settings(sources[i], static_cast<std::uint32_t>(i), parsed, out.problems);
   std::vector<Document> documents;
-  for (Document& document : parsed) add_leaves(std::move(document), documents);
+  for (Document& document : parsed) {
+    if (!is_kustomization(document, sources)) add_leaves(std::move(document), documents);
+  }
   documents = with_lists_opened(std::move(documents), sources, out.problems);
   if (std::ranges::none_of(documents, is_rendered_server, &Document::root)) return {};
-  const auto is_cluster = [](const Value& root) { return is_our_resource(root) && root.text_at("kind").ends_with("Cluster"); };
-  out.has_resources = std::ranges::any_of(documents, is_cluster, &Document::root);
+  out.has_resources = std::ranges::any_of(documents, is_cluster_resource, &Document::root);
   std::vector<Document> objects;
   for (Document& document : documents) {
     const bool is_input = is_our_resource(document.root);
@@ -113,6 +140,16 @@ PreviousFiles sort_previous_files(const std::vector<Source>& sources, std::size_
   }
   out.manifests = live_objects(objects, out.problems);
   return out;
+}
+
+bool has_manifests_of_input(const PreviousFiles& files) {
+  return std::ranges::all_of(files.input, [&](const Document& document) {
+    const auto is_its_server = [&](const ComparedObject& object) {
+      const ClusterName cluster = is_rendered_server(object.tree) ? cluster_of(object) : ClusterName();
+      return cluster.kind == document.root.text_at("kind") && cluster.name == metadata_text(document.root, "name");
+    };
+    return !is_cluster_resource(document.root) || std::ranges::any_of(files.manifests, is_its_server);
+  });
 }
 
 void use_manifests(std::vector<ComparedObject> manifests, const Run& now, const CompileOptions& options, PreviousState& state) {
@@ -149,6 +186,7 @@ void use_manifests(std::vector<ComparedObject> manifests, const Run& now, const 
     if (!metadata_text(tree, "uid").empty()) strip_server_fields(tree, same == nullptr ? Value() : same->tree);
   }
   state.before = std::move(before);
+  add_omitted_objects(state);
 }
 
 }  // namespace pvg

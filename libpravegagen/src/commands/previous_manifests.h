@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 #include <vector>
 
 #include "commands/previous_state.h"
@@ -16,8 +17,14 @@ struct PreviousFiles {
   Diagnostics problems;
 };
 
+// Returns the name of a source without its directory.
+[[nodiscard]] std::string_view file_name(const Source& source);
+
 // Sorts the sources from `begin` on. The result is empty unless they contain the rendered workload of a server.
 [[nodiscard]] PreviousFiles sort_previous_files(const std::vector<Source>& sources, std::size_t begin);
+
+// Whether the manifests contain a server of each custom resource of the previous input.
+[[nodiscard]] bool has_manifests_of_input(const PreviousFiles& files);
 
 // Adds the manifests to `state.before`, where they replace the objects that were compiled from the previous input of the same clusters.
 void use_manifests(std::vector<ComparedObject> manifests, const Run& now, const CompileOptions& options, PreviousState& state);

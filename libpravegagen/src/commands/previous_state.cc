@@ -101,10 +101,13 @@ void read_previous_files(const std::vector<Source>& sources, std::size_t new_cou
   }
   if (files.problems.has_errors()) return;
   if (files.manifests.empty()) return read_previous_input(sources, new_count, files, now, options, state, diagnostics);
-  // The manifests show what runs, even if this release cannot compile their input.
-  Diagnostics ignored;
-  if (files.has_resources) read_previous_input(sources, new_count, files, now, options, state, ignored);
-  if (ignored.has_errors()) {
+  Diagnostics problems;
+  if (files.has_resources) read_previous_input(sources, new_count, files, now, options, state, problems);
+  // Complete manifests show what runs, even if this release cannot compile their input.
+  if (!has_manifests_of_input(files)) {
+    for (const Diagnostic& problem : problems.all()) diagnostics.add(problem);
+  }
+  if (problems.has_errors()) {
     state.before.clear();
     state.context.clear();
     state.run = Run();
@@ -133,6 +136,16 @@ void restore_installed_counts(PreviousState& state) {
     if (live != nullptr && at(object.tree, "spec").is_map() && installer_owns_count(live->tree))
       object.tree.find("spec")->set("replicas", desired_replicas(live->tree));
   }
+}
+
+// Returns what this release renders from the whole previous input.
+std::vector<ComparedObject> previous_input_objects(const PreviousState& state) {
+  std::vector<ComparedObject> out = state.recompiled;
+  const ObjectIndex recompiled(state.recompiled);
+  for (const ComparedObject& object : state.before) {
+    if (object.node != nullptr && recompiled.find(object) == nullptr) out.push_back(object);
+  }
+  return out;
 }
 
 }  // namespace
@@ -206,12 +219,26 @@ std::vector<change::Finding> change_findings(const PreviousState& state, const R
     if (map.namespace_.empty() && !after.empty()) map.namespace_ = after.front().namespace_;
   }
   const LiveState live(state.context);
-  return change::findings({{state.before, state.context},
-                           {after, config_maps},
-                           differences,
-                           state.replaced_bookies,
-                           [&](const ComparedObject& workload) { return live.is_rolling_out(workload); },
-                           now.mode});
+  const auto compare = [&](const std::vector<ComparedObject>& before, const std::vector<ObjectDifference>& changes) {
+    return change::findings({{before, state.context},
+                             {after, config_maps},
+                             changes,
+                             state.replaced_bookies,
+                             [&](const ComparedObject& workload) { return live.is_rolling_out(workload); },
+                             now.mode});
+  };
+  std::vector<change::Finding> of_manifests = compare(state.before, differences);
+  if (state.recompiled.empty()) return of_manifests;
+  // Manifests can be incomplete or outdated, so they only add to the findings of the previous input.
+  const std::vector<ComparedObject> input = previous_input_objects(state);
+  std::vector<change::Finding> out = compare(input, filled_differences(input, after));
+  for (change::Finding& finding : of_manifests) {
+    const auto is_same = [&](const change::Finding& other) { return other.is_same(finding); };
+    const auto is_of_cluster = [&](const ComparedObject& object) { return cluster_of(object) == finding.cluster; };
+    const bool is_checked_by_input = finding.code == Code::old_input_unusable && std::ranges::any_of(input, is_of_cluster);
+    if (!is_checked_by_input && std::ranges::none_of(out, is_same)) out.push_back(std::move(finding));
+  }
+  return out;
 }
 
 }  // namespace pvg

@@ -1,9 +1,11 @@
 // Validates an input, and reports what a plain apply would break in a cluster that runs the previous input.
 #include <algorithm>
 #include <map>
+#include <span>
 #include <utility>
 
 #include "commands/finding_reports.h"
+#include "commands/previous_manifests.h"
 #include "compare/workload_change.h"
 #include "operations/steps.h"
 #include "plan/plain_apply.h"
@@ -14,17 +16,53 @@ namespace pvg {
 
 namespace {
 
+// An unreadable input names no resource, so the code alone is the value for --accept.
+std::string unusable_key() { return code_text(Code::old_input_unusable); }
+
 void report_unusable(const Diagnostics& problems, Diagnostics& diagnostics) {
-  const Diagnostic& first = problems.all().front();
+  const Diagnostic& first = *std::ranges::find(problems.all(), Severity::error, &Diagnostic::severity);
   diagnostics.add({Code::old_input_unusable,
-                   Severity::warning,
+                   Severity::error,
                    first.path,
                    first.location,
-                   "the old and new manifests are not compared, because the previous input has an error: " + first.message,
+                   "the change cannot be checked, because the previous input has an error: " + first.message,
                    "run `pravegagen validate` on the previous input to see all of its errors; for a rendered chart or kustomization, pass "
-                   "the output of `helm template` or `kustomize build`",
+                   "the output of `helm template` or `kustomize build`; if this change repairs the previous input, compare both versions "
+                   "yourself and pass --accept " +
+                       unusable_key(),
                    {},
                    false});
+}
+
+// The other commands only warn about a part of the previous input that they cannot compare. Returns the options without a used --accept.
+CompileOptions report_gaps(const Diagnostics& warnings, const CompileOptions& options, Diagnostics& diagnostics) {
+  CompileOptions remaining = options;
+  for (Diagnostic warning : warnings.all()) {
+    if (warning.code == Code::old_input_unusable) {
+      std::erase(remaining.accepted, unusable_key());
+      if (remaining.accepted != options.accepted) continue;
+      warning.severity = Severity::error;
+      warning.hint += "; or compare both versions yourself and pass --accept " + unusable_key();
+    }
+    diagnostics.add(std::move(warning));
+  }
+  return remaining;
+}
+
+// Replaces each previous file that has an error with the new file of the same name, or else with an empty one. The other files can then
+// still be compared. Returns whether a file was replaced.
+bool replace_faulty_files(const Diagnostics& problems, std::size_t new_count, std::vector<Source>& sources) {
+  const std::span<const Source> input(sources.data(), new_count);
+  bool is_replaced = false;
+  for (const Diagnostic& problem : problems.all()) {
+    if (problem.severity != Severity::error || !problem.location || problem.location->source < new_count) continue;
+    Source& faulty = sources[problem.location->source];
+    const auto same = std::ranges::find(input, file_name(faulty), file_name);
+    const Source replacement = same == input.end() ? Source{faulty.name, "---\n"} : *same;
+    is_replaced = is_replaced || faulty.text != replacement.text;
+    faulty = replacement;
+  }
+  return is_replaced;
 }
 
 bool changes_pods(const ObjectDifference& difference) {
@@ -79,7 +117,9 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
   std::vector<Diagnostic> located = reports.locate(findings);
   for (std::size_t i = 0; i < findings.size(); ++i) {
     Diagnostic& diagnostic = located[i];
-    if (findings[i].verdict == change::Verdict::data_loss) {
+    if (findings[i].code == Code::old_input_unusable) {
+      diagnostic.hint += "; or compare both versions yourself and pass --accept " + findings[i].key();
+    } else if (findings[i].verdict == change::Verdict::data_loss) {
       diagnostic.message.insert(0, "data loss: ");
       diagnostic.hint += "; if you have already migrated the data, or accept losing it, pass --accept " + findings[i].key();
     } else if (findings[i].verdict == change::Verdict::needs_plan) {
@@ -88,6 +128,19 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
     diagnostics.add(std::move(diagnostic));
   }
   reports.report_unused(diagnostics);
+}
+
+// An error in one previous file must not hide the findings of the others.
+void report_readable_files(std::vector<Source> sources, std::size_t new_count, CompileOptions options, const Run& now, Diagnostics problems,
+                           Diagnostics& diagnostics) {
+  std::erase(options.accepted, unusable_key());
+  // Syntax errors hide the errors of the schema, which hide those of the rendered objects.
+  constexpr int kAttempts = 3;
+  for (int attempt = 0; attempt < kAttempts && replace_faulty_files(problems, new_count, sources); ++attempt) {
+    problems = Diagnostics();
+    const PreviousState state = previous_state(sources, new_count, OldState::resources, now, options, problems);
+    if (!problems.has_errors()) return report_findings(sources, options, state, now, diagnostics);
+  }
 }
 
 }  // namespace
@@ -107,10 +160,10 @@ CompileResult validate_change(const std::vector<Source>& sources, std::size_t ne
     Diagnostics problems;
     const PreviousState state = previous_state(sources, new_count, OldState::resources, now, options, problems);
     if (problems.has_errors()) {
-      report_unusable(problems, result.diagnostics);
+      if (std::ranges::count(options.accepted, unusable_key()) == 0) report_unusable(problems, result.diagnostics);
+      if (is_comparable) report_readable_files(sources, new_count, options, now, std::move(problems), result.diagnostics);
     } else if (is_comparable) {
-      for (const Diagnostic& warning : problems.all()) result.diagnostics.add(warning);
-      report_findings(sources, options, state, now, result.diagnostics);
+      report_findings(sources, report_gaps(problems, options, result.diagnostics), state, now, result.diagnostics);
     }
   }
   finalize_diagnostics(options, result.diagnostics);

@@ -122,7 +122,9 @@ def test_change_in_an_imported_overlay_is_compared(workspace, command, exit_code
         result = workspace.run(command, *words)
         assert (result.returncode, re.findall(r"\[(PVG\d+)\]", result.stdout + result.stderr)) == (exit_code, ["PVG1907"])
     workspace.write("after/a/old.yaml", (workspace.directory / "before/a/cluster.yaml").read_text())
-    assert "warning[PVG1909]" in workspace.run(command, "--old=after/a/old.yaml", "after/a/cluster.yaml").stderr
+    words = ("--old=after/a/old.yaml", "after/a/cluster.yaml")
+    assert f"{'error' if command == 'validate' else 'warning'}[PVG1909]" in workspace.run(command, *words).stderr
+    assert workspace.run("validate", "--accept=PVG1909", *words).returncode == 0
 
 
 @pytest.mark.parametrize(("command", "exit_code"), [("validate", 3), ("diff", 1), ("plan", 1)])
