@@ -9,7 +9,7 @@ inputs:
     description: A directory of many deployments, each of which is validated separately. Use it instead of files
     default: ''
   base:
-    description: The commit, branch or tag to compare the input and the rendered manifests with. For a fleet, the plan for each changed deployment is added to the job summary
+    description: The commit, branch or tag to compare the input and the rendered manifests with. On a pull request, the default is its target branch. For a fleet, the plan for each changed deployment is added to the job summary
     default: ''
   output:
     description: The directory to write the rendered manifests to. If the repository contains it, the action first compares the input with those manifests. If unset, the action only validates

@@ -20,3 +20,5 @@ pravegagen_pytest(spellings cli graph/test_spellings.py SAMPLED)
 pravegagen_pytest(script-comments cli test_script_comments.py)
 # --old accepts previously rendered manifests.
 pravegagen_pytest(previous-manifests cli test_previous_manifests.py)
+# The GitHub action compares a pull request with its target branch.
+pravegagen_pytest(github-action cli test_github_action.py)

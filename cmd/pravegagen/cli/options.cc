@@ -30,7 +30,7 @@ using pvg::capi::has_word;
 using pvg::capi::words_of;
 
 // The help of a command lists the first of these last, and only names the second.
-constexpr std::string_view kRareFlags = "argocd|hook|jobs|old-mode|shard";
+constexpr std::string_view kRareFlags = "argocd|hook|jobs|old-mode|old-set|shard";
 constexpr std::string_view kRareSharedFlags = "color|config|for|image-lock|jpath|kube-version|mode|overlay|owner-uid|unknown-fields";
 
 const OptionRow kFilenameOption = {"filename", "f", "FILE", "", "Input file or directory, as an alternative to a positional argument",
