@@ -39,6 +39,7 @@ has_needed_servers() {
 stop_pod() {
   local namespace
   may_stop "$1" || return
+  watched_since=''
   read_fields '{.metadata.namespace}' "pod/$1"
   namespace=$fields
   [ -n "$namespace" ] || return 0
@@ -66,7 +67,7 @@ read_servers() {
   for one; do for ((i = 0; i < ${one#*:}; i++)); do names+=("pod/${one%:*}-$i"); done; done
   servers='' addresses=()
   ((${#names[@]} > 0)) || return 0
-  read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status} {.metadata.name} {.metadata.name}.{.spec.subdomain} {.metadata.uid} {.metadata.resourceVersion} ,{.spec.containers[*].name}, {.metadata.annotations.pravegagen\.io/stopping}{"\n"}{end}' "${names[@]}" "${names[0]}"
+  read_fields '{range .items[*]}{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status} {.metadata.name} {.metadata.name}.{.spec.subdomain} {.metadata.uid} {.metadata.resourceVersion} /{.status.containerStatuses[?(@.name=="pravega-segmentstore")].restartCount} ,{.spec.containers[*].name}, {.metadata.annotations.pravegagen\.io/stopping}{"\n"}{end}' "${names[@]}" "${names[0]}"
   servers=$(sed -n 's/^True //p' <<<"$fields" | LC_ALL=C sort -u)
   while read -r _ one _; do [ -z "$one" ] || addresses+=("${one%.}"); done <<<"$servers"
   ((${#addresses[@]} == ${#names[@]}))
@@ -80,28 +81,55 @@ ask() {
   return 1
 }
 
-# Usage: snapshots_saved SET. It mirrors check_snapshots in src/execution/pod_stop.cc, and keeps the results of read_pods.
+# Usage: watch_logs LACKS_REPORT. It mirrors src/execution/pod_stop_logs.cc. A watch from an earlier step does not count.
+watch_logs() {
+  [ "${watched_step-}" = "${started:-0}" ] || watched_since='' watched_step=${started:-0}
+  [[ -z $1 || $watched_since ]] || watched_since=$SECONDS
+  [ -z "$watched_since" ] || ((SECONDS - watched_since >= 120)) ||
+    not_yet 'The log of a segment store is incomplete, so the plan watches it for errors for two minutes'
+}
+
+# Usage: failed_snapshots KNOWN_CONTAINERS. Reads a log, and prints the list of the containers whose latest snapshot has failed.
+failed_snapshots() {
+  awk -v known="$1" 'BEGIN { for (i = split(known, ids, /, /); i > 0; i--) failed[ids[i]] }
+    { id = $0; sub(/.*(SystemJournal\[| Container )/, "", id); sub(/[^0-9].*/, "", id) }
+    /SystemJournal\[[0-9]+\] Error while creating snapshot/ { failed[id] }
+    /SystemJournal\[[0-9]+\] Snapshot info saved| Container [0-9]+ has been unregistered/ { delete failed[id] }
+    END { for (id in failed) print id }' | LC_ALL=C sort | awk '{ printf "%s%s", (NR > 1 ? ", " : ""), $0 }'
+}
+
+# Usage: snapshots_saved SET. It mirrors check_snapshots in src/execution/pod_stop_logs.cc, and keeps the results of read_pods.
 snapshots_saved() {
-  local i count deleted uids revisions states phases stuck problem='' is_unavailable=''
+  local i count deleted uids revisions states phases stuck restarts record process known failed is_unavailable failure='' doubt='' lacks_report=''
   read_fields '{.spec.replicas},{.metadata.deletionTimestamp}' "statefulset/$1"
   IFS=, read -r count deleted <<<"$fields"
   [[ $count && -z $deleted ]] || return 0
   read_pods "$1" "$count"
   for ((i = 0; i < count; i++)); do
     [[ ${phases[i]} == Running && ${states[i]} != terminating && ${stuck[i]} != lost ]] || continue
-    if ask logs "$1-$i" -c pravega-segmentstore --since=660s; then
-      awk '{ id = $0; sub(/.*(SystemJournal\[| Container )/, "", id); sub(/[^0-9].*/, "", id) }
-        /SystemJournal\[[0-9]+\] Error while creating snapshot/ { failed[id] }
-        /SystemJournal\[[0-9]+\] Snapshot info saved| Container [0-9]+ has been unregistered/ { delete failed[id] }
-        END { for (id in failed) exit 1 }' <<<"$fields" || problem="The snapshots of $1-$i fail"
-    elif [ -n "$is_unavailable" ]; then
-      return 0
+    read_fields '{.status.containerStatuses[?(@.name=="pravega-segmentstore")].restartCount},{.metadata.annotations.pravegagen\.io/failed-snapshots}' "pod/$1-$i"
+    IFS=, read -r restarts record <<<"$fields"
+    process=${uids[i]}/${restarts:-0} known='' is_unavailable=''
+    [[ $record != "$process":* || ${stuck[i]} ]] || known=${record#*:}
+    if ! ask logs "$1-$i" -c pravega-segmentstore --since=660s; then
+      fields=''
+      [[ $is_unavailable || ${stuck[i]} ]] || doubt="Cannot read the log of $1-$i to check its snapshots"
+    elif grep -qE 'Container Changes: |ZKSegmentContainerManager' <<<"$fields"; then
+      [[ "${reported-} " == *" $process "* ]] || reported+=" $process"
     elif [ -z "${stuck[i]}" ]; then
-      problem="Cannot read the log of $1-$i to check its snapshots"
+      lacks_report=yes
+      [[ ${states[i]} != ready || "${reported-} " == *" $process "* ]] ||
+        doubt='A segment store has not listed its containers since its log was rotated, which takes up to 10 minutes at the level INFO'
     fi
+    failed=$(failed_snapshots "$known" <<<"$fields") || exit
+    [ -z "$failed" ] || failure="The snapshots of $1-$i fail, so its"
+    [[ $failed != "$known" && -z ${stuck[i]} ]] || continue
+    record=${failed:+\"$process:$failed\"}
+    kube patch "pod/$1-$i" --type=merge --field-manager=pravegagen -p '{"metadata":{"annotations":{"pravegagen.io/failed-snapshots":'"${record:-null}"'}}}' >/dev/null || return
   done
-  [ -z "$problem" ] ||
-    not_yet "$problem, so its segment containers might never start again. If you accept losing them, plan again with --accept PVG1925=StatefulSet/$1"
+  if [ -z "$failure$doubt" ]; then watch_logs "$lacks_report"; return; fi
+  watch_logs "$lacks_report" || true
+  not_yet "${failure:-$doubt. If snapshots fail,} segment containers might never start again. If you accept losing them, plan again with --accept PVG1925=StatefulSet/$1"
 }
 
 # Usage: require_finished SET SELECTOR. It mirrors check_finished in src/plan/teardown_checks.cc.
@@ -160,13 +188,15 @@ parse_members() {
   (($(grep -c '=leader$' <<<"$fields") < 2)) || health+=' ZooKeeper=split'
 }
 
-# The two logs are read as in src/health/segment_store_log.cc.
+# The two logs are read as in src/health/segment_store_log.cc. Each line of $offline has a process and its offline containers.
 ask_segment_stores() {
   #shellcheck disable=SC2016 # This is awk code.
-  local pod state between='function between(before, after, rest) {
+  local pod state process known is_unavailable between='function between(before, after, rest) {
     rest = index($0, before) ? substr($0, index($0, before) + length(before)) : ""
     return substr(rest, 1, index(rest, after) - 1) }'
   for pod in "${addresses[@]%%.*}"; do
+    is_unavailable='' process=$(awk -v pod="$pod" '$1 == pod { print $3 $5 }' <<<"$servers")
+    known=$(awk -v process="$process" '$1 == process { $1 = ""; print }' <<<"${offline-}")
     ask logs "$pod" -c pravega-segmentstore --since=35s && state=$(awk "$between"'
       !/ZKSegmentContainerMonitor/ { next }
       /Container Changes: / { split("", missing)
@@ -176,13 +206,17 @@ ask_segment_stores() {
         id = between("Starting container ", " failed") between(" Container ", " has been unregistered")
         if (id != "" && ++failures[id] > 0) missing[id] }
       END { state = "serving"; for (id in missing) state = "starting"; for (id in failures) if (failures[id] > 1) state = "failing"; print state }' <<<"$fields") &&
-      ask logs "$pod" -c pravega-segmentstore --since=660s && state=$(awk -v state="$state" "$between"'
+      ask logs "$pod" -c pravega-segmentstore --since=660s && state=$(awk -v state="$state" -v known="$known" "$between"'
+      BEGIN { for (i = split(known, ids, " "); i > 0; i--) offline[ids[i]] }
       /Container Changes: |ZKSegmentContainerManager/ { logs_state = 1 }
       /DataLogDisabledException/ && failed != "" { offline[failed] }
       { failed = between("DurableLog[", "] Recovery FAILED")
         delete offline[between("RecoveryProcessor[", "] Recovery completed")]; delete offline[between(" Container ", " has been unregistered")] }
-      END { if (state == "serving" && !logs_state) state = "hidden"; for (id in offline) state = "offline"; print state }' <<<"$fields") || state=unknown
-    health+=" $pod=$state"
+      END { if (state == "serving" && !logs_state) state = "hidden"; for (id in offline) list = list " " id; print (list ? "offline" list : state) }' <<<"$fields") || state=unknown
+    [[ $state != unknown || -z $known ]] || state=offline$known
+    [[ $state != unknown || -z $is_unavailable ]] || state=unavailable
+    offline=$(awk -v process="$process" '$1 != process' <<<"${offline-}"; [[ $state != offline* ]] || echo "$process${state#offline}")
+    health+=" $pod=${state%% *}"
   done
 }
 
@@ -196,8 +230,8 @@ ask_servers() {
   *[,\ ]zookeeper[,\ ]*) ask_any zookeeper query_members parse_members ;;
   *) ask_segment_stores ;;
   esac
-  [[ $health != *=hidden* ]] || notice='Only the readiness of some pods is checked, because their logs do not list the segment containers.'
-  [ -z "$is_unavailable" ] || notice='Only the readiness of the pods is checked, because their servers cannot be queried.'
+  [[ $health != *=hidden* ]] || notice='Only the readiness and the new errors of some pods are checked, because their logs do not list the segment containers.'
+  [[ -z $is_unavailable && $health != *=unavailable* ]] || notice='Only the readiness of the pods is checked, because their servers cannot be queried.'
   if [[ $notice && -z $is_announced ]]; then echo "    $notice" >&2 && is_announced=yes; fi
   [ -z "$is_unavailable" ]
 }
@@ -211,7 +245,7 @@ can_spare() {
     case $entry in
     "$1"=*) own=${entry#*=} ;;
     *=serving) writable=$((writable + 1)) ;;
-    *=read-only | *=hidden) ;;
+    *=read-only | *=hidden | *=unavailable) ;;
     *) [[ $entry == *=failing && $health == *" $1=failing"* && " $3 " == *" ${entry%=*} "* ]] ||
       missing_pod "Pod ${entry%=*} is ready, but the state of its server is ${entry#*=}" || return ;;
     esac
@@ -222,11 +256,18 @@ can_spare() {
     missing_pod "A ledger needs $2 writable bookies, but only $writable would remain without $1"
 }
 
+# Usage: watch_other_servers STOPPED_POD. A segment store whose state is hidden can have an offline container.
+watch_other_servers() {
+  local lacks_report=''
+  [[ ${health/ $1=hidden/} != *=hidden* ]] || lacks_report=yes
+  watch_logs "$lacks_report" || missing_pod "$waiting"
+}
+
 # Usage: servers_serve STOPPED_POD SET:COUNT...
 servers_serve() {
   local servers addresses health has_under_replicated
   read_servers "${@:2}" && ask_servers || return 0
-  can_spare "$1" 0 ''
+  can_spare "$1" 0 '' && watch_other_servers "$1"
 }
 
 # Usage: await_peers SET:COUNT... It keeps the results of read_pods.
@@ -251,6 +292,11 @@ stop_ready_pod() {
   for pod in $order; do
     if [ -z "$is_asked" ] || can_spare "$pod" "$3" "$1"; then
       waiting='' advice=''
+      [ -z "$is_asked" ] || watch_other_servers "$pod" || {
+        # The snapshots are watched in the same period.
+        may_stop "$pod" || advice=''
+        return 1
+      }
       stop_pod "$pod" "$(awk -v pod="$pod" '$1 == pod { print $3 }' <<<"$servers")" "$first" "$version" && stopped=$pod
       return
     fi

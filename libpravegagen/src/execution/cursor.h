@@ -5,12 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "execution/pod_stop_logs.h"
+
 namespace pvg::execution {
 
 // This part outlasts an action and a new plan. Otherwise, missing-pods would let a broken revision stop one more pod each time.
 struct KnownPods {
   std::string stopped = {};               // The ready pod that was stopped last, until it is ready again. It is always awaited.
   std::vector<std::string> ignored = {};  // With missing-pods, these pods are no longer awaited.
+  KnownLogs logs = {};
 };
 
 struct Cursor {

@@ -16,6 +16,7 @@ Execution::Execution(const Value& saved)
       seen_states_(items(at(saved, "seenStates"))),
       progressed_at_(integer_at(saved, {"progressedAt"})),
       worked_at_(integer_at(saved, {"workedAt"})) {
+  cursor_.pods.logs = {members(at(saved, "reportedStores")), members(at(saved, "offlineContainers")), integer_at(saved, {"watchedSince"})};
   for (const Value& name : items(at(saved, "ignoredPods"))) {
     if (name.is_string()) cursor_.pods.ignored.push_back(name.string());
   }
@@ -36,6 +37,9 @@ Value Execution::saved() const {
                      {"nextOrdinal", cursor_.next_ordinal},
                      {"stoppedPod", cursor_.pods.stopped},
                      {"ignoredPods", std::move(ignored)},
+                     {"reportedStores", members(cursor_.pods.logs.reported)},
+                     {"offlineContainers", members(cursor_.pods.logs.offline)},
+                     {"watchedSince", cursor_.pods.logs.watched_since},
                      {"restartRecord", cursor_.restart_record},
                      {"seenStates", seen_states_},
                      {"progressedAt", progressed_at_},
@@ -85,9 +89,13 @@ Outcome Execution::advance(Cluster& cluster, const Policy& policy, std::int64_t 
     const ObjectRef& object = later.action.object;
     return later.action.is<op::Restart>() && object.title() == action.object.title() && object.namespace_ == action.object.namespace_;
   });
+  cursor_.pods.logs.now = now;
   Outcome out = perform(action, precedes_restart, cursor_, cluster, policy);
   if (out.verdict == Verdict::wait) limit_wait(out, policy, now);
-  if (out.verdict == Verdict::write) seen_states_ = {};
+  if (out.verdict == Verdict::write) {
+    seen_states_ = {};
+    cursor_.pods.logs.watched_since = 0;
+  }
   if (out.verdict != Verdict::finished && (out.verdict != Verdict::write || out.repeats)) return out;
   auto end = tasks_.begin() + 1;
   while (cursor_.skips_stage && end != tasks_.end() && end->stage == tasks_.front().stage) ++end;

@@ -128,8 +128,8 @@ class ActionRun {
     while (cursor_.next_ordinal < std::ssize(pods_)) {
       const Value& pod = pods_[static_cast<std::size_t>(cursor_.next_ordinal++)];
       if (is_unready(pod) && !has_latest_revision(pod, object_)) {
-        Outcome out = stop_pod(action_, pod, pods_, cluster_, policy_);
-        if (out.verdict == Verdict::wait) --cursor_.next_ordinal;
+        Outcome out = stop_pod(action_, pod, pods_, cursor_.pods.logs, cluster_, policy_);
+        if (!deletes_pod(out)) --cursor_.next_ordinal;
         return out;
       }
     }
@@ -203,8 +203,8 @@ class ActionRun {
   Outcome guarded(Outcome intended) {
     Outcome unmet = is_foreign(object_) ? foreign_object(target_) : check_preconditions(action_, object_, cluster_, policy_);
     if (is_met(unmet)) unmet = check_claims(action_, object_, cluster_);
-    if (is_met(unmet)) unmet = check_snapshots(action_, cluster_);
-    if (is_met(unmet)) unmet = check_servers(action_, cluster_, policy_);
+    if (is_met(unmet)) unmet = check_snapshots(action_, cursor_.pods.logs, cluster_);
+    if (is_met(unmet)) unmet = check_servers(action_, cursor_.pods.logs, cluster_, policy_);
     return is_met(unmet) ? std::move(intended) : std::move(unmet);
   }
 

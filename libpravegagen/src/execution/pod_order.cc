@@ -42,7 +42,7 @@ class PodOrder {
   }
 
   Outcome next() {
-    if (const Slot* broken = broken_pod()) return stop_pod(action_, *broken->pod, pods_, cluster_, policy_);
+    if (const Slot* broken = broken_pod()) return stop_pod(action_, *broken->pod, pods_, cursor_.pods.logs, cluster_, policy_);
     const auto down = std::ranges::find_if(slots_, &Slot::is_awaited);
     const bool are_available = integer_at(set_, {"status", "availableReplicas"}) >= std::ranges::count_if(pods_, is_pod_ready);
     if (down == slots_.end() && !are_available && integer_at(set_, {"spec", "minReadySeconds"}) > 0)
@@ -50,7 +50,8 @@ class PodOrder {
     const auto next = std::ranges::find_if(slots_, &Slot::is_pending);
     if (next == slots_.end()) return finish();
     if (!next->is_old) return next->wait;
-    if (!is_pod_ready(*next->pod) && next->can_return) return advance(*next, stop_pod(action_, *next->pod, pods_, cluster_, policy_));
+    if (!is_pod_ready(*next->pod) && next->can_return)
+      return advance(*next, stop_pod(action_, *next->pod, pods_, cursor_.pods.logs, cluster_, policy_));
     // A deletion bypasses the PodDisruptionBudget, so a ready pod is deleted only while all other pods are ready.
     if (down != slots_.end()) return down->wait;
     if (is_ordered() && integer_at(set_, {"status", "replicas"}) > std::ssize(pods_))
@@ -88,7 +89,7 @@ class PodOrder {
   }
 
   Outcome advance(const Slot& slot, Outcome out) {
-    if (out.verdict == Verdict::write) cursor_.next_ordinal = slot.ordinal + 1;
+    if (deletes_pod(out)) cursor_.next_ordinal = slot.ordinal + 1;
     return out;
   }
 

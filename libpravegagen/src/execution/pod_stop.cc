@@ -6,7 +6,6 @@
 
 #include "execution/conditions.h"
 #include "execution/writes.h"
-#include "health/segment_store_log.h"
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "resources/component.h"
@@ -30,15 +29,30 @@ Component component_of_pod(const Value& pod) {
 }
 
 // Returns nothing if there is no other server to ask about.
-std::optional<health::Health> ask_pods(const Action& action, const ReadyPodStop& stop, Cluster& cluster) {
+std::optional<health::Health> ask_pods(const Action& action, const ReadyPodStop& stop, KnownLogs& known, Cluster& cluster) {
   if (!action.preconditions.asks_servers || stop.pods.size() < 2) return std::nullopt;
   std::vector<health::Server> servers;
   for (const Value& pod : stop.pods) {
     const std::string name = pod_name(pod);
     servers.push_back({name, std::string(at(pod, "spec").text_at("subdomain")), std::ranges::count(stop.candidates, name) > 0});
+    servers.back().offline_containers = known.offline.text_at(process_key(pod));
   }
   const auto ask = [&](const health::Query& query) { return cluster.query(action.object.namespace_, query); };
-  return ask_servers(component_of_pod(stop.pods.front()), std::move(servers), ask);
+  health::Health health = ask_servers(component_of_pod(stop.pods.front()), std::move(servers), ask);
+  for (std::size_t i = 0; i < stop.pods.size(); ++i) {
+    const std::string& offline = health.servers[i].offline_containers;
+    const std::string key = process_key(stop.pods[i]);
+    if (offline != known.offline.text_at(key)) known.offline.set(key, offline);
+  }
+  return health;
+}
+
+// A segment store whose state is hidden can have an offline container.
+Outcome watch_other_servers(const health::Health& health, std::string_view pod, KnownLogs& known) {
+  const auto is_hidden = [&](const health::Server& other) { return other.pod != pod && other.state == health::State::hidden; };
+  Outcome out = watch_logs(std::ranges::any_of(health.servers, is_hidden), known);
+  out.awaits_missing_pod = !is_met(out);
+  return out;
 }
 
 Outcome wait_for_server(std::string reason) {
@@ -83,10 +97,11 @@ Outcome check_needed_servers(const Action& action, Cluster& cluster, const Polic
   return {};
 }
 
-Outcome delete_unless_last_copy(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster) {
+Outcome delete_unless_last_copy(const Action& action, const Value& pod, const std::vector<Value>& pods, KnownLogs& known,
+                                Cluster& cluster) {
   if (Outcome unmet = check_claims(action, pod, cluster); !is_met(unmet)) return unmet;
   if (Outcome unmet = check_copies(action, pod, pods); !is_met(unmet)) return unmet;
-  if (Outcome unmet = check_snapshots(action, cluster); !is_met(unmet)) return unmet;
+  if (Outcome unmet = check_snapshots(action, known, cluster); !is_met(unmet)) return unmet;
   return {.verdict = Verdict::write, .writes = {deletion(pod)}, .repeats = true};
 }
 
@@ -118,31 +133,12 @@ Outcome check_claims(const Action& action, const Value& object, Cluster& cluster
   return {};
 }
 
-// A pod that cannot start has no segment container to lose, and it can lack a log.
-Outcome check_snapshots(const Action& action, Cluster& cluster) {
-  const Value set = action.preconditions.needs_snapshots ? cluster.find(action.object) : Value();
-  if (set.is_null() || is_being_deleted(set)) return {};
-  std::string problem;
-  for (const Value& pod : cluster.pods(action.object, desired_replicas(set))) {
-    if (at(pod, "status").text_at("phase") != "Running" || is_being_deleted(pod) || is_on_lost_node(pod)) continue;
-    const health::Reply log = cluster.query(action.object.namespace_, health::log_history_query(pod_name(pod)));
-    if (log.is_unavailable) return {};
-    if (log.is_pending || (!log.error.empty() && !is_stuck(pod))) {
-      problem = concat({"Cannot read the log of ", pod_name(pod), " to check its snapshots"});
-    } else if (!health::failed_snapshots(log.output).empty()) {
-      problem = concat({"The snapshots of ", pod_name(pod), " fail"});
-    }
-  }
-  if (problem.empty()) return {};
-  return {Verdict::wait, concat({problem, ", so its segment containers might never start again. If you accept losing them, accept ",
-                                 accept_key(Code::failed_snapshots, action.object.title())})};
-}
-
-Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster, const Policy& policy) {
+Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, KnownLogs& known, Cluster& cluster,
+                 const Policy& policy) {
   // A segment store is not ready while ZooKeeper has no quorum, although it still accepts writes.
   const bool may_serve = !is_stuck(pod) && at(pod, "status").text_at("phase") != "Pending";
   if (Outcome unmet = may_serve ? check_needed_servers(action, cluster, policy) : Outcome(); !is_met(unmet)) return unmet;
-  return delete_unless_last_copy(action, pod, pods, cluster);
+  return delete_unless_last_copy(action, pod, pods, known, cluster);
 }
 
 Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known, Cluster& cluster, const Policy& policy) {
@@ -157,7 +153,7 @@ Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known
     }
   }
   keep_ready_pods(pods);
-  const std::optional<health::Health> health = policy.accepts_missing_pods ? std::nullopt : ask_pods(action, stop, cluster);
+  const std::optional<health::Health> health = policy.accepts_missing_pods ? std::nullopt : ask_pods(action, stop, known.logs, cluster);
   if (health && health->is_pending) return wait_for_server("The servers have not answered yet");
   std::vector<std::string>& order = stop.candidates;
   if (stop.is_in_order) order.resize(1);
@@ -171,8 +167,10 @@ Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known
   const auto spare = std::ranges::find(order, "", obstacle);
   if (spare == order.end()) return wait_for_server(obstacle(order.front()));
   const Value& pod = *std::ranges::find(pods, *spare, pod_name);
-  Outcome out = delete_unless_last_copy(action, pod, pods, cluster);
-  if (out.verdict != Verdict::write) return out;
+  Outcome watch = health ? watch_other_servers(*health, *spare, known.logs) : Outcome();
+  Outcome out = delete_unless_last_copy(action, pod, pods, known.logs, cluster);
+  if (!deletes_pod(out)) return out;
+  if (!is_met(watch)) return watch;
   known.stopped = *spare;
   if (health) out.detail = readiness_notice(*health);
   const Value mark = with_preconditions(pods.front(), annotation_patch(kStoppingAnnotation, metadata_text(pod, "uid")), true);
@@ -181,12 +179,14 @@ Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known
 }
 
 // A precondition that tolerates a broken pod has already decided that this write is the fix.
-Outcome check_servers(const Action& action, Cluster& cluster, const Policy& policy) {
+Outcome check_servers(const Action& action, KnownLogs& known, Cluster& cluster, const Policy& policy) {
   if (!action.preconditions.asks_servers || policy.accepts_missing_pods) return {};
   const ReadyPodStop all{required_pods(action, cluster), {}};
-  const auto health = std::ranges::all_of(all.pods, is_pod_ready) ? ask_pods(action, all, cluster) : std::nullopt;
-  std::string reason = health ? why_needed(*health, action.object.kind == "Pod" ? action.object.name : "", 0) : "";
-  return reason.empty() ? Outcome() : wait_for_server(std::move(reason));
+  const auto health = std::ranges::all_of(all.pods, is_pod_ready) ? ask_pods(action, all, known, cluster) : std::nullopt;
+  if (!health) return {};
+  const std::string stopped = action.object.kind == "Pod" ? action.object.name : "";
+  std::string reason = why_needed(*health, stopped, 0);
+  return reason.empty() ? watch_other_servers(*health, stopped, known) : wait_for_server(std::move(reason));
 }
 
 std::string readiness_notice(const Action& action, Cluster& cluster) {
@@ -196,7 +196,8 @@ std::string readiness_notice(const Action& action, Cluster& cluster) {
     for (Value& pod : cluster.pods(action.object, desired_replicas(cluster.find(action.object)))) all.pods.push_back(std::move(pod));
   }
   keep_ready_pods(all.pods);
-  const std::optional<health::Health> health = ask_pods(action, all, cluster);
+  KnownLogs known;
+  const std::optional<health::Health> health = ask_pods(action, all, known, cluster);
   return health ? readiness_notice(*health) : "";
 }
 

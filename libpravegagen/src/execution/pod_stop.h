@@ -13,11 +13,13 @@ namespace pvg::execution {
 // Fails if stopping this pod, or the pods of this workload, would complete the deletion of a PVC.
 [[nodiscard]] Outcome check_claims(const Action& action, const Value& object, Cluster& cluster);
 
-// Checks Preconditions::needs_snapshots.
-[[nodiscard]] Outcome check_snapshots(const Action& action, Cluster& cluster);
+// Whether an outcome of the following functions deletes a pod. Their other writes only record a failure.
+[[nodiscard]] inline bool deletes_pod(const Outcome& outcome) {
+  return !outcome.writes.empty() && outcome.writes.back().verb == Write::Verb::remove;
+}
 
 // Deletes one of the pods of the action's StatefulSet, unless that destroys data or the server could not start again.
-[[nodiscard]] Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, Cluster& cluster,
+[[nodiscard]] Outcome stop_pod(const Action& action, const Value& pod, const std::vector<Value>& pods, KnownLogs& known, Cluster& cluster,
                                const Policy& policy);
 
 struct ReadyPodStop {
@@ -30,7 +32,7 @@ struct ReadyPodStop {
 [[nodiscard]] Outcome stop_ready_pod(const Action& action, ReadyPodStop stop, KnownPods& known, Cluster& cluster, const Policy& policy);
 
 // Waits until the servers of the precondition `ready_pods` serve, except the one that the action deletes.
-[[nodiscard]] Outcome check_servers(const Action& action, Cluster& cluster, const Policy& policy);
+[[nodiscard]] Outcome check_servers(const Action& action, KnownLogs& known, Cluster& cluster, const Policy& policy);
 
 // Returns the pods of the precondition `ready_pods`, with a null value for each absent one.
 [[nodiscard]] std::vector<Value> required_pods(const Action& action, Cluster& cluster);

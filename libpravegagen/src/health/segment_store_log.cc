@@ -34,6 +34,13 @@ std::string_view between(std::string_view text, std::string_view before, std::st
   return end == std::string_view::npos ? std::string_view() : text.substr(start + before.size(), end - start - before.size());
 }
 
+std::set<std::string_view> listed_containers(std::string_view list) {
+  std::set<std::string_view> out;
+  for (const std::string_view id : split(list, ',')) out.insert(trim(id));
+  out.erase("");
+  return out;
+}
+
 // ZKSegmentContainerMonitor logs its containers every 10 seconds until all of them run, and it logs each start and stop.
 void read_recent_log(std::string_view log, Server& store) {
   std::set<std::string_view> missing;
@@ -44,9 +51,8 @@ void read_recent_log(std::string_view log, Server& store) {
         !id.empty() && line.find(kFlushError) != std::string_view::npos)
       store.failed_flushes = std::max(store.failed_flushes, ++failed_flushes[id]);
     if (line.find(kContainerReport) != std::string_view::npos) {
-      missing.clear();
-      for (const std::string_view id : split(between(line, "Desired = [", "]"), ',')) missing.insert(trim(id));
-      for (const std::string_view id : split(between(line, "Current = [", "]"), ',')) missing.erase(trim(id));
+      missing = listed_containers(between(line, "Desired = [", "]"));
+      for (const std::string_view id : listed_containers(between(line, "Current = [", "]"))) missing.erase(id);
     }
     missing.erase(between(line, " Container ", " has been registered"));
     // A container that moves to another segment store is unregistered too.
@@ -75,8 +81,8 @@ void read_recent_log(std::string_view log, Server& store) {
 }
 
 // An offline container counts as started. Its recovery fails once a minute, and the next line has the exception.
-std::set<std::string_view> offline_containers(std::string_view history) {
-  std::set<std::string_view> offline;
+std::string offline_containers(std::string_view history, std::string_view known) {
+  std::set<std::string_view> offline = listed_containers(known);
   std::string_view failed;
   for (const std::string_view line : split(history, '\n')) {
     if (line.find(kDisabledLog) != std::string_view::npos && !failed.empty()) offline.insert(failed);
@@ -84,7 +90,7 @@ std::set<std::string_view> offline_containers(std::string_view history) {
     offline.erase(between(line, "RecoveryProcessor[", "] Recovery completed"));
     offline.erase(between(line, " Container ", " has been unregistered"));
   }
-  return offline;
+  return join({offline.begin(), offline.end()}, ", ");
 }
 
 }  // namespace
@@ -94,8 +100,8 @@ Query recent_log_query(std::string pod) { return {std::move(pod), names::kSegmen
 Query log_history_query(std::string pod) { return {std::move(pod), names::kSegmentStoreContainer, {}, kHistorySeconds, kHistoryPhrases}; }
 
 // After a failure, SystemJournal tries again with each flush of the container's metadata.
-std::string failed_snapshots(std::string_view history) {
-  std::set<std::string_view> failed;
+std::string failed_snapshots(std::string_view history, std::string_view known) {
+  std::set<std::string_view> failed = listed_containers(known);
   for (const std::string_view line : split(history, '\n')) {
     failed.insert(between(line, "SystemJournal[", kSnapshotError));
     failed.erase(between(line, "SystemJournal[", kSnapshotSaved));
@@ -105,18 +111,23 @@ std::string failed_snapshots(std::string_view history) {
   return join({failed.begin(), failed.end()}, ", ");
 }
 
+bool has_container_report(std::string_view history) {
+  return history.find(kContainerReport) != std::string_view::npos || history.find(kStartReport) != std::string_view::npos;
+}
+
 void read_segment_containers(std::string_view recent, std::string_view history, Server& store) {
   store.failed_snapshots = failed_snapshots(history);
   read_recent_log(recent, store);
-  const bool logs_state = history.find(kContainerReport) != std::string_view::npos || history.find(kStartReport) != std::string_view::npos;
-  if (const std::set<std::string_view> offline = offline_containers(history); !offline.empty()) {
+  store.offline_containers = offline_containers(history, store.offline_containers);
+  if (!store.offline_containers.empty()) {
     store.state = State::offline;
-    store.detail = concat({"segment containers are offline (", join({offline.begin(), offline.end()}, ", "),
+    store.detail = concat({"segment containers are offline (", store.offline_containers,
                            "), because their logs are disabled; a restart does not help, see \"Disaster recovery\" in the manual"});
-  } else if (store.state == State::serving && !logs_state) {
+  } else if (store.state == State::serving && !has_container_report(history)) {
     store.state = State::hidden;
     store.detail =
-        "its log of the last 11 minutes does not list the segment containers; that requires the log level INFO on standard output";
+        "its log does not list the segment containers; the list appears every 10 minutes, so the log was either rotated since then or "
+        "omits the lines at the level INFO";
   }
 }
 

@@ -14,10 +14,13 @@ namespace pvg::health {
 [[nodiscard]] Query log_history_query(std::string pod);
 
 // Returns the containers whose latest snapshot has failed, as a list for people. A container writes a snapshot to start, so these might
-// never start again.
-[[nodiscard]] std::string failed_snapshots(std::string_view history);
+// never start again. A container in the list `known` remains in the result until the history shows a saved snapshot or its end.
+[[nodiscard]] std::string failed_snapshots(std::string_view history, std::string_view known = {});
 
-// Sets the state of a segment store from the results of these two queries.
+// Whether the segment store has reported its containers. If not, the log was rotated recently, or it omits the lines at the level INFO.
+[[nodiscard]] bool has_container_report(std::string_view history);
+
+// Sets the state of a segment store from the results of these two queries, and updates its offline containers.
 void read_segment_containers(std::string_view recent, std::string_view history, Server& store);
 
 }  // namespace pvg::health

@@ -135,7 +135,9 @@ void ask_segment_stores(const Ask& ask, Health& health) {
     } else {
       health.problem = concat({store.pod, ": ", history.error});
       health.is_unavailable = health.is_unavailable || history.is_unavailable;
+      store.is_log_unavailable = history.is_unavailable;
       store.detail = history.error;
+      if (!store.offline_containers.empty()) store.state = State::offline;
     }
   }
   if (health.is_reachable) health.problem.clear();
@@ -171,14 +173,15 @@ Health ask_servers(Component component, std::vector<Server> servers, const Ask& 
 }
 
 std::string why_needed(const Health& health, std::string_view pod, std::int64_t ensemble_size) {
-  if (health.is_unavailable) return {};
-  if (!health.problem.empty()) return "Cannot query the servers: " + health.problem;
+  // The logs of the other segment stores still count if one is unavailable.
+  if (health.is_unavailable && std::ranges::none_of(health.servers, &Server::is_log_unavailable)) return {};
+  if (!health.is_unavailable && !health.problem.empty()) return "Cannot query the servers: " + health.problem;
   if (std::ranges::count(health.servers, true, &Server::is_leader) > 1) return "ZooKeeper has more than one leader";
   const auto own = std::ranges::find(health.servers, pod, &Server::pod);
   const State state = own == health.servers.end() ? State::serving : own->state;
   std::int64_t writable = 0;
   for (const Server& other : health.servers) {
-    if (other.pod == pod) continue;
+    if (other.pod == pod || (other.is_log_unavailable && other.state == State::unknown)) continue;
     // A rollout can be the fix for segment containers that fail. It continues only while its new pods do not fail too.
     const bool awaits_fix = state == State::failing && other.state == State::failing && other.is_outdated;
     if (!is_up(other) && other.state != State::hidden && !awaits_fix)
@@ -195,12 +198,16 @@ std::string why_needed(const Health& health, std::string_view pod, std::int64_t 
 }
 
 std::string readiness_notice(const Health& health) {
+  const auto unread = std::ranges::find_if(health.servers, &Server::is_log_unavailable);
+  if (unread != health.servers.end() && health.is_reachable)
+    return concat({"Only the readiness of ", unread->pod, " is checked, because its server cannot be queried: ", unread->detail});
   if (health.is_unavailable) {
     return concat({"Only the readiness of the pods is checked, because their servers cannot be queried: ",
                    health.problem.empty() ? "their IDs do not show their pods" : health.problem});
   }
   const auto hidden = std::ranges::find(health.servers, State::hidden, &Server::state);
-  return hidden == health.servers.end() ? "" : concat({"Only the readiness of ", hidden->pod, " is checked, because ", hidden->detail});
+  if (hidden == health.servers.end()) return {};
+  return concat({"Only the readiness and the new errors of ", hidden->pod, " are checked, because ", hidden->detail});
 }
 
 std::string relevant_lines(std::string_view log, const Query& query) {

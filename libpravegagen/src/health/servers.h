@@ -49,7 +49,7 @@ enum class State : std::uint8_t {
   starting,   // Some segment containers of a segment store do not run yet.
   failing,    // Some of them fail repeatedly.
   offline,    // The log of a segment container is disabled until an administrator enables it.
-  hidden,     // The log level or the log destination of a segment store hides its state.
+  hidden,     // A rotation, the level or the destination of its log hides the state of a segment store.
   down,       // A bookie is unregistered or unreachable, or a ZooKeeper member is outside the quorum.
 };
 [[nodiscard]] std::string_view state_text(State state);
@@ -65,6 +65,9 @@ struct Server {
   // The most failed flushes to long-term storage among the segment containers. They never delay a plan, which can be their fix.
   std::int64_t failed_flushes = 0;
   std::string failed_snapshots = {};  // The segment containers that cannot save their snapshot.
+  // The caller can pass the list from an earlier query. A container remains in it until the log shows its recovery or its end.
+  std::string offline_containers = {};
+  bool is_log_unavailable = false;  // See Reply::is_unavailable.
 };
 
 struct Health {
