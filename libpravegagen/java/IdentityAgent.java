@@ -44,7 +44,8 @@ public final class IdentityAgent {
     }
 
     private static void repeat(Check check) throws Refusal, InterruptedException {
-        for (long reported = System.nanoTime();; Thread.sleep(RETRY_MILLIS)) {
+        long began = System.nanoTime();
+        for (long reported = began;; Thread.sleep(RETRY_MILLIS)) {
             try {
                 check.run();
                 return;
@@ -53,7 +54,7 @@ public final class IdentityAgent {
             } catch (Exception error) {
                 if (secondsSince(reported) < REPORT_SECONDS) continue;
                 reported = System.nanoTime();
-                log("waiting: " + describe(error));
+                log("waiting for " + secondsSince(began) + " s: " + describe(error));
             }
         }
     }

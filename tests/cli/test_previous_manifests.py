@@ -144,6 +144,14 @@ def test_fleet(run, old):
     assert "== c (new, compared with b)" in run("validate", "--fleet=fleet", *old).stderr
 
 
+def test_previous_fleet_with_errors_fails(run):
+    write("fleet/a.yaml", "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: a}\n")
+    shutil.copytree("fleet", "before")
+    shutil.copy("before/a.yaml", "before/a.yml")
+    assert "PVG1909" in run("validate", "--fleet=fleet", "--old=before", code=3).stderr
+    run("validate", "--fleet=fleet", "--old=before", "--accept=PVG1909")
+
+
 MOVE = ["--set=PravegaCluster.spec.pravega.longtermStorage.s3.bucket=other", "s3.yaml"]
 PARTS = {
     "workloads": lambda item: item["kind"] in ("StatefulSet", "Deployment"),

@@ -198,14 +198,22 @@ int review_fleet(const Arguments& arguments, const Review& review) {
     throw UsageError("--fleet can compare only with a directory: use --old=DIR instead of --live, --from-cluster or standard input");
   Side now{std::string(arguments.value("fleet")), {}};
   if (const int code = open_fleet(now.folder, "", now.fleet); code != kSuccess) return code;
+  int worst = now.fleet.problems.empty() ? kSuccess : kInvalidInput;
+  bool is_comparable = true;
   std::vector<Side> old;
   for (const std::string& directory : arguments.list("old")) {
     // Unlike open_fleet(), this accepts an empty directory.
     Side& side = old.emplace_back(Side{directory, {}});
     if (const Failure failure = find_fleet(side.folder, "", side.fleet)) return io_failure(*failure);
     for (const std::string& text : side.fleet.problems) print_messages(text);
+    is_comparable = is_comparable && side.fleet.problems.empty();
   }
-  int worst = now.fleet.problems.empty() ? kSuccess : kInvalidInput;
+  if (!is_comparable && std::ranges::count(arguments.list("accept"), "PVG1909") == 0) {
+    print_messages(
+        "error[PVG1909]: the previous fleet has errors, so some of its deployments cannot be compared\n"
+        "    hint: review the change yourself, and pass --accept=PVG1909\n");
+    worst = kInvalidInput;
+  }
   std::size_t same = 0;
   std::vector<Survey> surveys;
   const std::map<ClusterNames, std::string> removed = removed_programs(arguments, old, now);

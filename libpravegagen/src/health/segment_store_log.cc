@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "catalog/secrets.h"
 #include "resources/object_names.h"
 #include "text/trim.h"
 
@@ -21,8 +23,12 @@ constexpr std::string_view kStartReport = "ZKSegmentContainerManager";
 constexpr std::string_view kDisabledLog = "DataLogDisabledException";
 constexpr std::string_view kSnapshotError = "] Error while creating snapshot";
 constexpr std::string_view kSnapshotSaved = "] Snapshot info saved";
+constexpr std::string_view kIdentityCheck = "identity check: ";
+// In a new cluster, a segment store can wait for 65 seconds until it sees the marker of another one (java/SegmentStoreCheck.java).
+constexpr std::int64_t kLongestNormalWait = 70;
 
-constexpr auto kRecentPhrases = std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError});
+constexpr auto kRecentPhrases =
+    std::to_array<std::string_view>({"ZKSegmentContainerMonitor", "CacheFullException", kFlushError, kIdentityCheck});
 constexpr auto kHistoryPhrases =
     std::to_array<std::string_view>({kContainerReport, kStartReport, kDisabledLog, "] Recovery FAILED", "] Recovery completed",
                                      " has been unregistered", kSnapshotError, kSnapshotSaved});
@@ -80,6 +86,18 @@ void read_recent_log(std::string_view log, Server& store) {
                         "and pravegaservice.cache.size.max if you set them";
 }
 
+// The identity check logs "waiting for SECONDS s: ERROR" until it ends with another line.
+void read_identity_wait(std::string_view log, Server& store) {
+  const std::size_t start = log.rfind(kIdentityCheck);
+  if (start == std::string_view::npos) return;
+  const std::string_view line = log.substr(start, log.find('\n', start) - start);
+  const std::string_view digits = between(line, "check: waiting for ", " s: ");
+  std::int64_t seconds = 0;
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), seconds).ec != std::errc()) return;
+  store.state = seconds > kLongestNormalWait ? State::failing : State::starting;
+  store.detail = concat({"the server waits for its identity check: ", masked_message(line.substr(line.find(" s: ") + 4))});
+}
+
 // An offline container counts as started. Its recovery fails once a minute, and the next line has the exception.
 std::string offline_containers(std::string_view history, std::string_view known) {
   std::set<std::string_view> offline = listed_containers(known);
@@ -118,6 +136,7 @@ bool has_container_report(std::string_view history) {
 void read_segment_containers(std::string_view recent, std::string_view history, Server& store) {
   store.failed_snapshots = failed_snapshots(history);
   read_recent_log(recent, store);
+  read_identity_wait(recent, store);
   store.offline_containers = offline_containers(history, store.offline_containers);
   if (!store.offline_containers.empty()) {
     store.state = State::offline;

@@ -26,6 +26,16 @@ def test_handover_can_be_turned_off(enabled):
     assert ("pravegagen.Handover" in hook) == enabled
 
 
+@pytest.mark.parametrize("own", [None, {"value": "$(JAVA_OPTS) -Dx=1"}, {"valueFrom": {"configMapKeyRef": {"name": "own", "key": "options"}}}])
+@pytest.mark.parametrize("route", [lambda env: {f"{PV}.segmentStoreContainerEnv": env}, lambda env: store_patch(env=env)])
+def test_identity_check_survives_own_java_options(own, route):
+    env = container(route([{"name": "JAVA_OPTS", **own}] if own else []), STORES)["env"]
+    (options,) = (one for one in env if one["name"] == "JAVA_OPTS")
+    assert options["value"].count("-javaagent:") == 1
+    if own and "valueFrom" in own:
+        assert env.index({"name": "GIVEN_JAVA_OPTS", **own}) < env.index(options)
+
+
 @pytest.mark.parametrize("hook", [{"exec": {"command": ["true"]}}, {"httpGet": {"port": 6061}}, {"sleep": {"seconds": 5}}])
 def test_own_hook_replaces_the_handover(hook):
     assert container(store_patch(lifecycle={"preStop": hook}), STORES)["lifecycle"]["preStop"] == hook

@@ -114,6 +114,28 @@ class Repair(unittest.TestCase):
         self.assertEqual(self.ask("plan", "--replace=bk-bookie-1").returncode, 1)
         self.assertEqual(self.ask("plan", "--replace=bk-bookie-1", "--accept=PVG1915=Pod/bk-bookie-1").returncode, 0)
 
+    def test_refused_segment_store_blocks_with_its_message(self):
+        self.live[STORE]["status"] = {"containerStatuses": [{
+            "name": "pravega-segmentstore", "state": {"terminated": {"exitCode": 65, "reason": "Error", "message": "The count is 12."}}}]}
+        self.assertRegex(self.ask("status").stdout, f"Blocked +Pod/{STORE}: IdentityMismatch: The count is 12.")
+
+    def test_identity_check_reports_its_wait(self):
+        waiting = "identity check: waiting for {} s: no such bucket\n"
+        for log, label in ((waiting.format(5), "Progressing"), (waiting.format(75), "Blocked")):
+            self.report(STORE, log=log)
+            self.assertRegex(self.ask("status").stdout, f"{label} +Pod/{STORE}: .*no such bucket")
+        self.report(STORE, log=waiting.format(75) + "identity check: passed in 80000 ms\n")
+        self.assertNotIn("no such bucket", self.ask("status").stdout)
+
+    def test_removed_bookies_block_only_with_a_symptom(self):
+        metadata = self.live["bk-bookie-0"]["metadata"]
+        for ordinal in range(6):
+            self.live[ordinal] = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "status": {"phase": "Bound"},
+                                  "metadata": {**metadata, "name": f"ledger-bk-bookie-{ordinal}"}}
+        for health, count in (({}, 0), ({"underReplicatedLedgers": 3}, 1), ({"readOnlyBookies": ["a", "b"]}, 1)):
+            self.report("bk", "BookieHealth", **health)
+            self.assertEqual(self.ask("status").stdout.count("kubectl scale statefulset bk-bookie --replicas=6 -n streams"), count, health)
+
     def test_ledgers_need_an_ensemble_of_writable_bookies(self):
         for ids, findings in ((["a"], 0), (["a", "b"], 2)):
             self.report("bk", "BookieHealth", readOnlyBookies=ids)
