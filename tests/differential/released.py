@@ -16,12 +16,14 @@ import tempfile
 import released_cli
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "7c1c3eb2")  # Oldest first.
+RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "7c1c3eb2", "a4d1476d")  # Oldest first.
 # The keys are the name of the directory and the command line.
 REJECTED = {
     "custom-storage: render --mode=hardened input.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
     "reports: render --mode=hardened ZK-07-0.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
     "reports: render --mode=hardened ZK-14-0.yaml": {"69744f7": "PVG1610"},
+    "placeholder: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326"},
+    "storage-limits: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326 PVG1528"},
 }
 
 
@@ -55,10 +57,11 @@ def workloads(manifests):
 
 def input_problem(tool, release, case, words):
     result = subprocess.run([tool, *words], cwd=case, capture_output=True, text=True, check=False)
-    if code := REJECTED.get(f"{case.name}: {' '.join(words)}", {}).get(release):
-        if result.returncode != 3 or set(re.findall(r"error\[(PVG\d{4})\]", result.stderr)) != {code}:
-            return f"expected a rejection with {code}, but the exit code is {result.returncode}\n{result.stderr}"
-        return None if code in (ROOT / "CHANGELOG.md").read_text() else f"CHANGELOG.md does not list {code}"
+    if codes := REJECTED.get(f"{case.name}: {' '.join(words)}", {}).get(release):
+        if result.returncode != 3 or set(re.findall(r"error\[(PVG\d{4})\]", result.stderr)) != set(codes.split()):
+            return f"expected a rejection with {codes}, but the exit code is {result.returncode}\n{result.stderr}"
+        changelog = (ROOT / "CHANGELOG.md").read_text()
+        return next((f"CHANGELOG.md does not list {code}" for code in codes.split() if code not in changelog), None)
     if result.returncode != 0:
         return f"exit code {result.returncode}\n{result.stderr}"
     recorded = case / "expected.yaml"

@@ -28,7 +28,9 @@ CORRECTIONS = {
     # The reasons are the same as above.
     "51a3a2b1": {"teardown-bookies-left": ["exit code 0 is now 1"], "teardown-ledger-path": ["exit code 0 is now 1"],
                  "zones-and-affinity": ["exit code 0 is now 5"], "init-all": ["exit code 0 is now 1"], "set-nested-value": ["exit code 3 is now 0"]},
-    "7c1c3eb2": {},
+    # With a RenderMatrix, the Argo CD plugin requires an environment.
+    "7c1c3eb2": {"argocd-matrix": ["exit code 0 is now 1", "printed exit codes [3] are now []"]},
+    "a4d1476d": {"argocd-matrix": ["exit code 0 is now 1", "printed exit codes [3] are now []"]},
 }
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {

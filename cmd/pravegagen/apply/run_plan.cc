@@ -292,6 +292,8 @@ int plan_and_run(const Arguments& arguments, Goal goal) {
   Display display(wants_color(arguments, STDERR_FILENO));
   Session session(arguments, display);
   Request request = request_of(arguments);
+  request.options.requires_environment = goal != Goal::teardown;
+  request.options.runs = goal == Goal::teardown;  // The rules for a new input must not prevent the removal of a cluster.
   const char* variable = std::getenv("MISSING_PODS");
   if (variable != nullptr && std::string_view(variable) == "accepted") request.options.accepted.emplace_back(pvg::kAcceptMissingPods);
   Inputs inputs;

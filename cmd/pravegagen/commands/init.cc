@@ -62,7 +62,7 @@ Command init_command() {
           "Print a commented starter configuration with a RenderConfig, a ZookeeperCluster, a BookkeeperCluster and a PravegaCluster. "
           "With --only=zookeeper, it contains only the first two. "
           "The CPU, memory, nodes and storage that it requires are printed to standard error.\n\n"
-          "You can render the file without editing it. Before you deploy it, complete any values marked \"FILL IN\".\n\n"
+          "Before you deploy the file, complete any values marked \"FILL IN\". A placeholder for the storage location is an error.\n\n"
           "If you run this command in a terminal without options, it prompts for each setting. Press Enter to accept the default.\n",
           {},
           "  pravegagen init > cluster.yaml\n"

@@ -16,9 +16,6 @@
 #include "io/files.h"
 #include "io/inputs.h"
 #include "io/output_folder.h"
-#include "program/documents.h"
-#include "program/kinds.h"
-#include "value/reader.h"
 
 namespace cli {
 
@@ -42,28 +39,10 @@ pravegagen::Result whole_application(std::vector<pravegagen::Input> files, const
   return call("fn", request, files);
 }
 
-bool is_at_matrix(const pravegagen::Diagnostic& diagnostic, const std::vector<pravegagen::Input>& files) {
-  const auto file = std::ranges::find(files, diagnostic.file, &pravegagen::Input::name);
-  if (file == files.end()) return false;
-  const pvg::Source source{"", std::string(std::string_view(file->text))};
-  std::vector<pvg::Document> documents;
-  pvg::Diagnostics reported;
-  read_documents(source, 0, documents, reported);
-  const auto matches = [&](const pvg::Value& root) {
-    const pvg::Position kind = pvg::position_of(source.text, locate(root, {"kind"}).span.begin);
-    return root.text_at("kind") == pvg::kRenderMatrix.kind && is_our_resource(root) && kind.line == diagnostic.line &&
-           kind.column == diagnostic.column;
-  };
-  return std::ranges::any_of(
-      documents, [&](const pvg::Document& one) { return matches(one.root) || std::ranges::any_of(items(at(one.root, "items")), matches); });
-}
-
-// A RenderMatrix without a selected environment gets the same warning as a skipped manifest, but Argo CD never applies it.
-bool leaves_out(const pravegagen::Result& result, const std::vector<pravegagen::Input>& files) {
+bool leaves_out(const pravegagen::Result& result) {
   constexpr std::uint32_t kPassedOver = 1104;  // the diagnostic
   const auto& all = result.diagnostics();
-  return std::any_of(all.begin(), all.end(),
-                     [&](const pravegagen::Diagnostic& one) { return one.number == kPassedOver && !is_at_matrix(one, files); });
+  return std::any_of(all.begin(), all.end(), [&](const pravegagen::Diagnostic& one) { return one.number == kPassedOver; });
 }
 
 int run_render(const Arguments& given) {
@@ -79,6 +58,7 @@ int run_render(const Arguments& given) {
   const bool to_directory = equals != std::string_view::npos;
   const bool bundled = to_directory && !output.starts_with("dir=");
   request = request_of(arguments, bundled ? "bundle" : "render");
+  request.options.requires_environment = arguments.has("argocd");
   Inputs inputs;
   if (const Failure failure = read_inputs(arguments, inputs)) return io_failure(*failure);
 
@@ -89,7 +69,7 @@ int run_render(const Arguments& given) {
                                                      : call("render", request, inputs.list);
   print_diagnostics(result, arguments);
   if (!result.ok()) return exit_code(result);
-  if (arguments.has("argocd") && !to_directory && leaves_out(result, inputs.list)) {
+  if (arguments.has("argocd") && !to_directory && leaves_out(result)) {
     throw InvalidInput(
         "pravegagen: this output format omits the other manifests in the input, so Argo CD would prune them; remove --output\n");
   }

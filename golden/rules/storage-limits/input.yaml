@@ -7,8 +7,7 @@ spec:
   bookkeeperUri: bookies:3181
   pravega:
     options:
-      storage.appends.enable: "false"
       writer.rollover.size.bytes.max: "134217728"
       writer.flush.size.bytes.max: "67108864"
     longtermStorage:
-      azure: {container: streams, endpoint: "https://example.blob.core.windows.net", credentialsSecret: storage}
+      azure: {container: streams, endpoint: "https://acme.blob.core.windows.net", credentialsSecret: storage}

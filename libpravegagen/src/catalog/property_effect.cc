@@ -115,7 +115,8 @@ std::optional<PropertyReason> reason_without_effect(const FoundProperty& found, 
     case Effect::standalone: return without("only standalone (single-process) Pravega reads it");
     case Effect::client: return client_only(property);
     case Effect::rendered:
-      if (property.product == Product::pravega) return without("the cluster name is always taken from metadata.name");
+      // Pravega's cluster name can replace the generated one. The checks of the effective configuration report it if it does not.
+      if (property.product == Product::pravega) break;
       return overridden(property, "the generated configuration");
     case Effect::jvm:
       return without("ZooKeeper reads it only as a JVM system property, not from the configuration file",
@@ -130,6 +131,11 @@ std::optional<PropertyReason> reason_without_effect(const FoundProperty& found, 
     if (auto reason = wrong_release(found, *around.release)) return reason;
   }
   return around.image_release ? dropped_by_image(property, *around.image_release) : std::nullopt;
+}
+
+std::string move_hint(const Property& property, std::string_view home) {
+  if (property.immutable == Immutable::no) return concat({"move it to ", home});
+  return concat({"remove this value; only for a new cluster, move it to ", home, ", because a change can hide existing data"});
 }
 
 std::optional<PropertyReason> forbidden_property(const Property& property, std::string_view value) {

@@ -34,6 +34,9 @@ struct PropertyReason {
 [[nodiscard]] std::optional<PropertyReason> reason_without_effect(const FoundProperty& found, std::string_view name,
                                                                   const PropertySurroundings& around);
 
+// Returns the hint for a property that would have an effect in `home`. It does not advise a running cluster to change its data's layout.
+[[nodiscard]] std::string move_hint(const Property& property, std::string_view home);
+
 // What keeps the server, or its pod, from working with the property; nullopt when nothing does.
 [[nodiscard]] std::optional<PropertyReason> forbidden_property(const Property& property, std::string_view value);
 

@@ -48,9 +48,10 @@ void check_assertions(const Run& run, const Compilation& compilation) {
 
 void check_conflicts(const Run& run, const Compilation& compilation) {
   const auto& [sources, options, diagnostics] = compilation;
-  check_claims(run.claimed_objects(), run.mode == Mode::hardened ? Severity::error : Severity::warning, diagnostics);
+  const Severity severity = run.mode == Mode::hardened ? Severity::error : Severity::warning;
+  check_claims(run.claimed_objects(), severity, diagnostics);
   if (options.other_environments && !run.program.pravega.empty() && !diagnostics.has_errors())
-    check_environments(run.claimed_objects(), value_or_empty(options.environment), options.other_environments(), diagnostics);
+    check_environments(run.claimed_objects(), value_or_empty(options.environment), options.other_environments(), severity, diagnostics);
 }
 
 void check_metadata(const DecodedInput& input, const Compilation& compilation) {
@@ -66,6 +67,14 @@ void check_fields(const DecodedInput& input, const Compilation& compilation) {
 
 void check_environment(const DecodedInput& input, const Compilation& compilation) {
   if (input.program.matrix == nullptr || compilation.options.environment) return;
+  if (compilation.options.requires_environment) {
+    compilation.diagnostics.add(
+        diagnostic_at(*input.program.matrix, Severity::error, Code::no_environment, {"kind"},
+                      "no environment of this RenderMatrix is selected, and the base can use the storage of another environment",
+                      "pass --environment=NAME, or set the Argo CD plugin parameter `environment`; to deploy the base, add an environment "
+                      "without settings"));
+    return;
+  }
   compilation.diagnostics.add(diagnostic_at(*input.program.matrix, Severity::warning, Code::passed_over, {"kind"},
                                             "no environment of this RenderMatrix is selected, so its settings are not applied",
                                             "pass --environment=NAME"));
@@ -79,7 +88,7 @@ void check_default_namespace(const DecodedInput& input, const Compilation& compi
   if (is_used) return;
   compilation.diagnostics.add(diagnostic_at(*input.config.document, Severity::warning, Code::ignored_value, {"spec", "namespace"},
                                             "this namespace is not used, because each resource sets another metadata.namespace",
-                                            "remove this field, or remove metadata.namespace from the resources"));
+                                            "remove this field; or, for a new cluster, remove metadata.namespace from the resources"));
 }
 
 // clang-format off

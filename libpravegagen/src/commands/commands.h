@@ -44,6 +44,7 @@ struct CompileOptions {
   std::vector<std::string> accepted;       // blockers that a plan passes over, "PVG1907=PravegaCluster/pravega"
   std::vector<std::string> restart;        // The components that a plan restarts, such as "segment-store".
   std::vector<std::string> replace;        // The names of the pods that a plan replaces.
+  bool requires_environment = false;       // An input with a RenderMatrix is invalid unless `environment` is set.
   // If it is set, settings that only the pravegagen operator can carry out are reported with this severity.
   std::optional<Severity> without_operator;
   // If it is set, it receives the leading parts of a very long output, and the result has only the rest. No error can follow a part.

@@ -5,6 +5,7 @@
 
 #include "commands/autoscaled_bookies.h"
 #include "commands/checks.h"
+#include "commands/environments.h"
 #include "graph/object_map.h"
 #include "rules/totals.h"
 
@@ -30,6 +31,7 @@ Run compile(DecodedInput input, const Compilation& compilation, Build when) {
     if (!compilation.options.runs) check_valid_fields(linked, compilation);
     static_cast<LinkedInput&>(run) = std::move(linked);
   }
+  if (!compilation.options.runs) protect_shared_settings(compilation.sources, compilation.options, compilation.diagnostics);
   restore_bookie_counts(counts, run);
   return run;
 }

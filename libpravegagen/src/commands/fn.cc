@@ -35,7 +35,7 @@ std::string quoted_name(const Value& root) { return std::string(root.text_at("ki
 Diagnostics told(const Diagnostics& found, const Handed& handed) {
   Diagnostics out;
   for (Diagnostic diagnostic : found.all()) {
-    if (diagnostic.code == Code::passed_over && diagnostic.hint.empty()) continue;
+    if (is_about_other_manifest(diagnostic)) continue;
     const HandedItem* item = diagnostic.location ? item_at(handed, diagnostic.location->source, diagnostic.location->span) : nullptr;
     if (item != nullptr && !name_of(item->root).empty()) {
       const std::string_view file = file_of(item->root);
@@ -197,6 +197,7 @@ CompileResult run_function(const std::vector<Source>& sources, const CompileOpti
   drop_handed(handed, run.graph);
   result.objects = rendered_objects(run.graph);
   refuse_twins(handed, result.objects, options.default_namespace, result.diagnostics);
+  result.diagnostics.drop_waived();
   result.diagnostics = told(result.diagnostics, handed);
   finalize_diagnostics(options, result.diagnostics);
   const bool failed = result.diagnostics.has_errors();

@@ -111,7 +111,7 @@ effective::RenderedServers& Run::servers() const {
   return *read_servers;
 }
 
-ClaimedObjects Run::claimed_objects() const { return {program, graph, servers(), value_or_empty(config.spec.kubernetes_cluster)}; }
+ClaimedObjects Run::claimed_objects() const { return {program, graph, servers(), config.spec}; }
 
 std::vector<Document> parse(const Compilation& compilation, std::size_t begin, std::size_t end) {
   std::vector<Document> documents;

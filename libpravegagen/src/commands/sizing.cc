@@ -49,6 +49,7 @@ CompileResult starter_file(std::string_view size, std::string_view storage, std:
 
 CompileResult summarize(const std::vector<Source>& sources, const CompileOptions& options, OutputFormat format) {
   CompileResult result;
+  result.diagnostics.waive({Code::placeholder, {}});  // The totals of a starter file do not depend on its storage location.
   const Run run = compile({sources, options, result.diagnostics});
   finalize_diagnostics(options, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;

@@ -178,13 +178,14 @@ Cause CheckedServer::cause_of_property(const Setting& property) const {
   }
   if (Cause cause = variable_cause(*this, property.origin, property.spelling)) return at_variable_value(std::move(cause));
   const Property* known = property.found.property;
-  if (known != nullptr && known->effect == Effect::rendered && config.property(property.name) == &property) {
+  const bool is_generated = known != nullptr && known->effect == Effect::rendered && config.product == Product::zookeeper;
+  if (is_generated && config.property(property.name) == &property) {
     const std::string_view field = known->instead();
     return in_input(*this, Route::field, input.typed_config.find(field.substr(field.rfind('.') + 1)));
   }
   for (const Value* options : {&input.options, &at(input.custom_storage, "options")}) {
     const Value* entry = options->find(property.spelling);
-    if (entry != nullptr && (!entry->is_string() || could_become(entry->string(), property.value))) {
+    if (entry != nullptr && !entry->is_null() && (!entry->is_string() || could_become(entry->string(), property.value))) {
       return in_input(*this, Route::option, entry);
     }
   }

@@ -10,6 +10,7 @@
 #include "program/metadata.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/render_config.h"
 #include "resources/spec_access.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
@@ -73,8 +74,8 @@ class Claims {
   static std::string_view kind_of(const PravegaResource& /*resource*/) { return "PravegaCluster"; }
 
   void add(Taken claim, std::string_view key, bool is_local) {
-    const bool names_cluster = is_local && !objects_.kubernetes_cluster.empty();
-    claim.what = names_cluster ? concat({key, kKeyCluster, objects_.kubernetes_cluster}) : std::string(key);
+    const std::string& cluster = value_or_empty(objects_.config.kubernetes_cluster);
+    claim.what = is_local && !cluster.empty() ? concat({key, kKeyCluster, cluster}) : std::string(key);
     claim.is_local = is_local;
     if (keys_.emplace(claim.document, claim.what).second) taken_.push_back(std::move(claim));
   }
@@ -156,14 +157,87 @@ class Claims {
 // Each pod can have its own address, and each place several keys, so one report for each resource and kind is enough.
 using ReportedConflicts = std::set<std::pair<const Document*, ClaimKind>>;
 
-}  // namespace
+bool waives_conflicts(const RenderConfigSpec& config, const Document& resource) {
+  return std::ranges::any_of(value_or_empty(value_or_empty(config.lint).waivers), [&](const LintWaiver& waiver) {
+    return waiver.check == code_text(Code::shared_place) && (!waiver.object || waiver.object == resource_title(resource));
+  });
+}
 
-bool has_relative_host(std::string_view storage_key) {
+// Returns the host of the URI in a key, or nullopt if the key has no URI of a server.
+std::optional<std::string> uri_host(std::string_view storage_key) {
   constexpr std::string_view kAt = " at ";
   const std::size_t server = storage_key.rfind(kAt);
   const std::string_view uri = server == std::string_view::npos ? storage_key : storage_key.substr(server + kAt.size());
   const bool is_server = uri.starts_with("http://") || uri.starts_with("https://") || uri.starts_with("hdfs://");
-  return is_server && effective::uri_address(uri.substr(0, uri.find(' '))).host.find_first_of(".[") == std::string::npos;
+  return is_server ? std::optional(lower_case(effective::uri_address(uri.substr(0, uri.find(' '))).host)) : std::nullopt;
+}
+
+bool has_service_domain(std::string_view host) { return effective::qualified_host(host, {}).size() < host.size(); }
+
+// SERVICE.NAMESPACE looks like any other name with two labels.
+bool has_usual_top_level_domain(std::string_view host) {
+  constexpr std::string_view kDomains[] = {"cloud",    "com",   "corp", "edu",   "example", "gov", "home",
+                                           "internal", "intra", "lan",  "local", "net",     "org"};
+  const std::string_view domain = host.substr(host.rfind('.') + 1);
+  const bool is_country = domain.size() == 2 && domain.find_first_of("0123456789") == std::string_view::npos;
+  return domain.empty() || is_country || std::ranges::count(kDomains, domain) > 0;
+}
+
+// Decides whether a key that two environments have in common names one place.
+class EnvironmentPair {
+ public:
+  EnvironmentPair(const std::vector<Taken>& selected, const EnvironmentClaims& other) {
+    std::string_view other_cluster;
+    for (const Claim& claim : other.claims) {
+      keys_.insert(claim.what);
+      if (claim.kind == ClaimKind::name) other_cluster = kubernetes_cluster_in(claim.what);
+    }
+    for (const Taken& name : selected) {
+      if (!name.what.starts_with("PravegaCluster ")) continue;
+      // Two PravegaClusters with the same name and namespace can run only in different Kubernetes clusters. That is not certain if the
+      // namespace comes from a flag, which can differ for each environment.
+      const bool has_same_name = keys_.contains(name.what);
+      const bool sets_namespace = !metadata_text(name.document->root, "namespace").empty();
+      const std::string_view cluster = kubernetes_cluster_in(name.what);
+      const bool names_other_cluster = !cluster.empty() && !other_cluster.empty() && cluster != other_cluster;
+      may_be_apart_ = may_be_apart_ || has_same_name;
+      is_apart_ = is_apart_ || names_other_cluster || (has_same_name && sets_namespace);
+    }
+  }
+
+  [[nodiscard]] bool shares(const Taken& taken) const {
+    if (!keys_.contains(taken.what) || !taken.is_compared || taken.kind == ClaimKind::name) return false;
+    if (taken.is_local) return !may_be_apart_;
+    return !is_apart_ || !has_service_host(taken.what);
+  }
+
+ private:
+  std::set<std::string_view> keys_;
+  bool may_be_apart_ = false;
+  bool is_apart_ = false;
+};
+
+}  // namespace
+
+bool has_relative_host(std::string_view storage_key) {
+  const std::optional<std::string> host = uri_host(storage_key);
+  return host && host->find_first_of(".[") == std::string::npos;
+}
+
+bool has_service_host(std::string_view storage_key) {
+  if (storage_key.find(kKeyCluster) != std::string_view::npos) return false;
+  if (const std::optional<std::string> host = uri_host(storage_key)) {
+    const bool is_short_name = effective::service_of(*host) && !has_usual_top_level_domain(*host);
+    return has_service_domain(*host) || is_short_name;
+  }
+  // The node resolves the name of an NFS server, so only the full name of a Service is certain.
+  const std::size_t path = storage_key.find(":/");
+  return path != std::string_view::npos && has_service_domain(storage_key.substr(0, path));
+}
+
+std::string_view kubernetes_cluster_in(std::string_view name_key) {
+  const std::size_t start = name_key.find(kKeyCluster);
+  return start == std::string_view::npos ? std::string_view() : name_key.substr(start + kKeyCluster.size());
 }
 
 std::string_view claim_kind_text(ClaimKind kind) {
@@ -192,7 +266,7 @@ std::string_view conflict_hint(ClaimKind kind, std::string_view what) {
     case ClaimKind::storage:
       return "give the new cluster its own prefix, path or PersistentVolumeClaim in spec.pravega.longtermStorage; keep the location of a "
              "cluster that has data";
-    case ClaimKind::metadata: return "rename one of the clusters, or point its spec.zookeeperUri to a different ZooKeeper ensemble";
+    case ClaimKind::metadata: return "rename the new cluster, or point its spec.zookeeperUri to a different ZooKeeper ensemble";
     case ClaimKind::address: break;
   }
   return what.starts_with(kNodePortKey) ? "give each cluster its own ports in spec.externalAccess.nodePorts"
@@ -200,12 +274,19 @@ std::string_view conflict_hint(ClaimKind kind, std::string_view what) {
 }
 
 std::vector<Claim> claims_of(const ClaimedObjects& objects) {
+  const std::string& cluster = value_or_empty(objects.config.kubernetes_cluster);
   std::vector<Claim> out;
+  std::vector<Claim> in_cluster;  // These keys still conflict if a waiver has removed the global ones.
   for (Taken& taken : Claims(objects).take()) {
     if (!taken.is_listed) continue;
-    const std::optional<Location> place = taken.conflict(Severity::error, {}).location;
-    out.push_back({taken.kind, std::move(taken.what), place.value_or(Location{taken.document->source, {}})});
+    const Location place = taken.conflict(Severity::error, {}).location.value_or(Location{taken.document->source, {}});
+    if (!cluster.empty() && !taken.is_local && taken.is_compared) {
+      in_cluster.push_back({taken.kind, concat({taken.what, kKeyCluster, cluster}), place});
+      if (waives_conflicts(objects.config, *taken.document)) continue;
+    }
+    out.push_back({taken.kind, std::move(taken.what), place});
   }
+  out.insert(out.end(), in_cluster.begin(), in_cluster.end());
   return out;
 }
 
@@ -226,21 +307,18 @@ void check_claims(const ClaimedObjects& objects, Severity severity, Diagnostics&
 }
 
 void check_environments(const ClaimedObjects& objects, std::string_view selected, const std::vector<EnvironmentClaims>& others,
-                        Diagnostics& diagnostics) {
+                        Severity severity, Diagnostics& diagnostics) {
   const std::vector<Taken> all = Claims(objects).take();
   for (const EnvironmentClaims& other : others) {
-    std::set<std::string_view> keys;
-    for (const Claim& claim : other.claims) keys.insert(claim.what);
-    // Two PravegaClusters with the same name and namespace can run only in different Kubernetes clusters.
-    const bool is_elsewhere =
-        std::ranges::any_of(all, [&](const Taken& one) { return one.what.starts_with("PravegaCluster ") && keys.contains(one.what); });
+    const EnvironmentPair pair(all, other);
     ReportedConflicts reported;
     for (const Taken& taken : all) {
-      if (!keys.contains(taken.what) || !taken.is_compared || taken.kind == ClaimKind::name || (taken.is_local && is_elsewhere)) continue;
+      if (!pair.shares(taken) || waives_conflicts(objects.config, *taken.document)) continue;
       if (!reported.emplace(taken.document, taken.kind).second) continue;
-      Diagnostic conflict =
-          taken.conflict(Severity::warning, concat({" is used by both environments ", quoted(selected), " and ", quoted(other.name)}));
-      if (taken.is_local) conflict.hint += kOtherKubernetesCluster;
+      const bool loses_data = taken.is_certain && taken.kind != ClaimKind::address;
+      Diagnostic conflict = taken.conflict(loses_data ? severity : Severity::warning,
+                                           concat({" is used by both environments ", quoted(selected), " and ", quoted(other.name)}));
+      conflict.hint += taken.is_local || has_service_host(taken.what) ? kOtherKubernetesCluster : kOtherNetwork;
       diagnostics.add(std::move(conflict));
     }
   }

@@ -13,6 +13,7 @@ namespace pvg {
 
 struct Graph;
 struct Program;
+struct RenderConfigSpec;
 
 namespace effective {
 class RenderedServers;
@@ -33,9 +34,17 @@ inline constexpr std::string_view kNodePortKey = "node port ";
 // This is the end of a hint about a conflict that exists only inside one Kubernetes cluster.
 inline constexpr std::string_view kOtherKubernetesCluster =
     "; if they run in different Kubernetes clusters, set spec.kubernetesCluster in the RenderConfig of each";
+// This is the end of a hint about any other conflict between deployments, because separate networks can have equal addresses.
+inline constexpr std::string_view kOtherNetwork =
+    "; if the same address leads to different servers, set spec.kubernetesCluster in the RenderConfig of each, and waive PVG1714 there";
 
 // Whether a key names its server by one label, which is another server in each namespace. The normal form that follows it then decides.
 [[nodiscard]] bool has_relative_host(std::string_view storage_key);
+
+// Whether a key names its server by a Service, which is another server in each Kubernetes cluster.
+[[nodiscard]] bool has_service_host(std::string_view storage_key);
+// Returns the Kubernetes cluster in the key of a name, or an empty text.
+[[nodiscard]] std::string_view kubernetes_cluster_in(std::string_view name_key);
 
 [[nodiscard]] std::string_view claim_kind_text(ClaimKind kind);
 // These describe the consequence of a conflict, and its fix.
@@ -46,9 +55,10 @@ struct ClaimedObjects {
   const Program& program;
   const Graph& graph;
   effective::RenderedServers& servers;
-  std::string_view kubernetes_cluster;  // It distinguishes equal names in different Kubernetes clusters, and can be empty.
+  const RenderConfigSpec& config;
 };
 
+// If the Kubernetes cluster has a name, a waiver of PVG1714 limits the claims of a resource to that cluster.
 [[nodiscard]] std::vector<Claim> claims_of(const ClaimedObjects& objects);
 
 // Reports the conflicts between the clusters of one input. The decoder has already reported equal names.
@@ -57,10 +67,11 @@ void check_claims(const ClaimedObjects& objects, Severity severity, Diagnostics&
 struct EnvironmentClaims {
   std::string name;
   std::vector<Claim> claims;
+  std::vector<Location> unused_settings;  // These have no effect in this environment.
 };
 
-// Warns of the conflicts between the selected environment and the others.
+// Reports the conflicts between the selected environment and the others. A conflict that certainly loses data has the given severity.
 void check_environments(const ClaimedObjects& objects, std::string_view selected, const std::vector<EnvironmentClaims>& others,
-                        Diagnostics& diagnostics);
+                        Severity severity, Diagnostics& diagnostics);
 
 }  // namespace pvg

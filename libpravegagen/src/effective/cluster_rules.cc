@@ -157,10 +157,24 @@ struct PravegaRules {
     }
   }
 
+  // The default path of the segment stores contains their cluster name, which an option can replace.
+  void ledger_path_from_name(const BookkeeperResource& bookkeeper) const {
+    const ActiveProperty* name = given_property(properties, kClusterNameOption);
+    if (name == nullptr || name->setting->value == pravega.name) return;
+    const std::string& searched = servers.settings(pravega.document, Component::segment_store).ledger_path;
+    const std::string& used = servers.settings(bookkeeper.document, Component::bookie).ledger_path;
+    if (searched.empty() || used.empty() || searched == used) return;
+    report_property(run, *name, is_set(bookkeeper.spec.env_vars) ? Severity::warning : run.harm(), Code::ledger_path_mismatch,
+                    concat({"with this cluster name, the segment stores look for ledgers in ", searched, ", but BookkeeperCluster ",
+                            quoted(bookkeeper.name), " uses ", used}),
+                    concat({"if the cluster has data, keep the name with which it first started, and set the option ", called(kLedgerPath),
+                            " to the path of its ledgers; for a new cluster, remove this option and set metadata.name"}));
+  }
+
   // The bookies' image builds the path from three variables. Hardened mode derives them from `options`.
   void ledger_path(const BookkeeperResource& bookkeeper) const {
     const ActiveProperty* given = given_property(properties, kLedgerPath);
-    if (given == nullptr || given->setting->value.empty()) return;
+    if (given == nullptr || given->setting->value.empty()) return ledger_path_from_name(bookkeeper);
     const std::string& used = servers.settings(bookkeeper.document, Component::bookie).ledger_path;
     if (used.empty() || used == given->setting->value) return;
     const bool is_hardened = run.mode == Mode::hardened;
@@ -214,10 +228,27 @@ void check_cluster_name(const RunFacts& run, const BookkeeperResource& bookkeepe
               "set spec.envVars to a ConfigMap in which PRAVEGA_CLUSTER_NAME is the name of the PravegaCluster"})));
 }
 
+// The data of the bookies and of long-term storage outlives such a member, but is useless without its metadata. Operator mode has only the
+// warning of rules/volumes.cc.
+void check_metadata_volume(const RunFacts& run, const ZookeeperResource* zookeeper, const RenderedServers& servers) {
+  if (run.mode != Mode::hardened || zookeeper == nullptr) return;
+  const Value& type = at(zookeeper->document->root, {"spec", "storageType"});
+  if (!type.is_string() || !equal_ignoring_case(type.string(), "ephemeral")) return;
+  for (const Node* workload : servers.workloads_of(zookeeper->document, Component::zookeeper)) {
+    const auto* set = std::get_if<kube::StatefulSet>(&workload->object);
+    if (set == nullptr || set->replicas != 1) continue;
+    report_certain_loss(run, {Cause::Route::field, zookeeper->document, &type}, Code::lost_data,
+                        "the only ZooKeeper member has no persistent volume, so all streams and ledgers are lost when its pod is replaced",
+                        "set `storageType: persistence` in a new cluster; a running ensemble needs at least three replicas");
+  }
+}
+
 }  // namespace
 
 void check_pravega_cluster(const RunFacts& run, std::size_t index, std::span<const ActiveProperty> properties, RenderedServers& servers) {
   const PravegaRules rules{run, run.program.pravega[index], properties, servers};
+  check_placeholders(run, rules.pravega, servers);
+  check_metadata_volume(run, run.links.pravega[index].zookeeper, servers);
   if (run.mode == Mode::hardened) {
     rules.retention_buckets();
     rules.idle_segment_stores();
@@ -238,6 +269,7 @@ void check_bookkeeper_clusters(const RunFacts& run, RenderedServers& servers) {
     const PravegaResource* linked = run.links.bookkeeper[i].pravega;
     const Document* pravega = linked != nullptr ? linked->document : nullptr;
     check_cluster_name(run, bookkeeper, linked, servers);
+    check_metadata_volume(run, run.links.bookkeeper[i].zookeeper, servers);
     if (servers.has_read(bookkeeper.document, Component::bookie) ||
         (linked != nullptr && servers.has_read(pravega, Component::segment_store))) {
       check_capacity(run, *bookkeeper.document, servers.capacity_of(bookkeeper.document, pravega));

@@ -21,7 +21,7 @@ struct HarmfulValue {
   std::string_view key;
   std::string_view value;  // For a boolean, "true" and "false" match every spelling.
   Code code;
-  bool is_fatal;  // The cluster cannot work, or certainly loses data.
+  bool is_fatal;  // The cluster cannot work.
   std::string_view message;
 };
 
@@ -33,12 +33,12 @@ constexpr std::string_view kNewMemberFails = "a ZooKeeper server with an empty v
 constexpr HarmfulValue kHarmfulValues[] = {
     {"bookkeeper.digest.type.name", "DUMMY", Code::risky_property, false,
      "ledger entries have no checksum, so corrupt data is not detected"},
-    {"gcp.useMock", "true", Code::risky_property, false, "long-term storage is simulated in memory, so its data is lost at each restart"},
+    {"gcp.useMock", "true", Code::certain_loss, false, "long-term storage is simulated in memory, so its data is lost at each restart"},
     {"pravegaservice.admin.gateway.enable", "true", Code::risky_property, false,
      "the admin gateway allows destructive operations on stream data; unless authentication is enabled, any client can use it"},
-    {"pravegaservice.dataLog.impl.name", "INMEMORY", Code::risky_property, false,
+    {"pravegaservice.dataLog.impl.name", "INMEMORY", Code::certain_loss, false,
      "events are acknowledged without being written to BookKeeper, so they are lost when a segment store restarts"},
-    {"pravegaservice.storage.impl.name", "INMEMORY", Code::risky_property, false,
+    {"pravegaservice.storage.impl.name", "INMEMORY", Code::certain_loss, false,
      "long-term storage is kept in memory, so its data is lost when a segment store restarts"},
     {"storageextra.noOp.mode.enable", "true", Code::risky_property, true, "no-op storage mode discards user data instead of storing it"},
     {"storageextra.slow.enable", "true", Code::risky_property, false, "this test mode delays long-term storage, which throttles writes"},
@@ -72,6 +72,13 @@ constexpr HarmfulValue kHarmfulValues[] = {
      "a ZooKeeper server that has lost its snapshots starts with incomplete data instead of failing"},
 };
 
+// A variable can contain several properties.
+std::string message_with_name(const ActiveProperty& active, std::string_view message) {
+  const Setting& setting = *active.setting;
+  const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
+  return concat({needs_name ? setting.spelling + ": " : "", message});
+}
+
 void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   const Setting& setting = *active.setting;
   const Property& property = *setting.found.property;
@@ -92,6 +99,12 @@ void check_harm(const CheckedServer& server, const ActiveProperty& active) {
   const Value& probe = at(*server.config.container, {"readinessProbe", "httpGet"});
   const bool probe_works = property.key() == "httpServerTlsEnable" && (probe.is_null() || probe.text_at("scheme") == "HTTPS");
   if (!matches || admits_addresses || probe_works) return;
+  if (harmful->code == Code::certain_loss) {
+    const bool is_other_storage = property.key() == "gcp.useMock" && server.config.storage.type != "GCP";
+    if (is_other_storage) return;
+    report_certain_loss(server.run, active.cause, Code::risky_property, message_with_name(active, harmful->message), "remove this option");
+    return;
+  }
   report_property(server.run, active, harmful->is_fatal ? server.harm() : Severity::warning, harmful->code, harmful->message,
                   "remove this option");
 }
@@ -173,16 +186,19 @@ void check_overridden(const CheckedServer& server, const Setting& setting) {
   if (is_bookie && cause.route == Cause::Route::jvm_list && !reads_system_properties(server.config)) return;
   std::optional<PropertyReason> reason = reason_ignored(server.config, setting, cause);
   const Cause other = winner != nullptr ? server.cause_of_property(*winner) : Cause();
-  if (cause.has_checked_name() &&
-      (reason || (other.has_checked_name() && !is_bookie) || setting.found.property->effect != Effect::works || winner == nullptr))
-    return;
+  const Property& property = *setting.found.property;
+  // Only the effective configuration shows which of two cluster names the segment stores use.
+  const bool is_cluster_name = property.key() == kClusterNameOption;
+  const bool has_static_effect = property.effect != Effect::works && !is_cluster_name;
+  const bool is_reported = reason || (other.has_checked_name() && !is_bookie) || has_static_effect || winner == nullptr;
+  if (cause.has_checked_name() && is_reported) return;
   if (!reason) {
     const std::string by = winner == nullptr ? "the server does not read it from here"
                            : other.document  ? other.path().text() + " overrides it"
                            : other           ? "an overlay overrides it"
                                              : "the generated configuration overrides it";
-    reason = {"this value has no effect: " + by,
-              other ? "set the property in only one place" : "set the property in " + std::string(property_home(server.config.product))};
+    const bool can_move = !other && !is_cluster_name;
+    reason = {"this value has no effect: " + by, can_move ? move_hint(property, property_home(property.product)) : "remove this value"};
   }
   report_property(server.run, {&setting, cause}, Severity::warning, Code::property_without_effect, reason->message,
                   std::move(reason->hint));
@@ -207,10 +223,13 @@ const ActiveProperty* given_property(std::span<const ActiveProperty> properties,
 
 void report_property(const RunFacts& run, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
                      std::string hint) {
-  const Setting& setting = *active.setting;
-  // A variable can contain several properties.
-  const bool needs_name = active.cause.route == Cause::Route::variable && !setting.origin.key.ends_with(setting.spelling);
-  report(run, active.cause, severity, code, concat({needs_name ? setting.spelling + ": " : "", message}), std::move(hint), setting.secret);
+  report(run, active.cause, severity, code, message_with_name(active, message), std::move(hint), active.setting->secret);
+}
+
+void report_certain_loss(const RunFacts& run, const Cause& cause, Code warning, std::string message, std::string hint) {
+  if (run.mode != Mode::hardened) return report(run, cause, Severity::warning, warning, std::move(message), std::move(hint));
+  hint += "; to accept the loss, waive PVG1528 in spec.lint.waivers of the RenderConfig";
+  report(run, cause, Severity::error, Code::certain_loss, std::move(message), std::move(hint));
 }
 
 void check_property_value(const CheckedServer& server, const ActiveProperty& active, Property rules) {
@@ -259,8 +278,8 @@ std::vector<ActiveProperty> check_properties(const CheckedServer& server) {
       const std::string_view reader = config.component == Component::controller ? "segment store" : "controller";
       if (reports_name) {
         report(server.run, cause, Severity::warning, Code::misplaced_property,
-               concat({"only the ", reader, " reads ", setting.spelling, ", so it has no effect here"}), "move it to spec.pravega.options",
-               setting.secret);
+               concat({"only the ", reader, " reads ", setting.spelling, ", so it has no effect here"}),
+               move_hint(property, "spec.pravega.options"), setting.secret);
       }
       continue;
     }

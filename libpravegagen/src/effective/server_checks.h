@@ -30,6 +30,10 @@ struct ActiveProperty {
 void report_property(const RunFacts& run, const ActiveProperty& active, Severity severity, Code code, std::string_view message,
                      std::string hint);
 
+// Reports a setting that loses data in normal operation (property_rules.cc). Hardened mode reports an error with a code of its own, so that
+// the waiver of a lesser risk does not accept it. Operator mode reports a warning with the code `warning`.
+void report_certain_loss(const RunFacts& run, const Cause& cause, Code warning, std::string message, std::string hint);
+
 // Returns the property if the user has set it to a value that can be printed, and otherwise nullptr (property_rules.cc).
 [[nodiscard]] const ActiveProperty* given_property(std::span<const ActiveProperty> properties, std::string_view key);
 
@@ -63,6 +67,9 @@ void check_stalls(const CheckedServer& server, std::span<const ActiveProperty> p
 
 // Checks a segment store's settings against the limits of its long-term storage (storage_rules.cc).
 void check_storage_limits(const CheckedServer& server, std::span<const ActiveProperty> properties);
+
+// Checks that the location of long-term storage is not a placeholder of `init` (storage_rules.cc).
+void check_placeholders(const RunFacts& run, const PravegaResource& pravega, RenderedServers& servers);
 
 // Checks the data directories, the network namespace and the variables of the start scripts (pod_rules.cc).
 void check_pod(const CheckedServer& server);

@@ -171,7 +171,7 @@ void describe_pravega(const Value& workload, std::string_view namespace_, const 
   server.external_access = !external.known || !external.value.empty();
   server.ledger_path = server.property_or_default("bookkeeper.ledger.path");
   if (server.ledger_path.known && server.ledger_path.value.empty()) {
-    server.ledger_path = ledger_path_of({{}, "pravega"}, server.property_or_default("pravegaservice.clusterName"), {{}, "bookkeeper"});
+    server.ledger_path = ledger_path_of({{}, "pravega"}, server.property_or_default(kClusterNameOption), {{}, "bookkeeper"});
   }
   describe_storage(workload, find, server);
 }

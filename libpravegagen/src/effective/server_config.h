@@ -148,6 +148,7 @@ struct ServerConfig : MetadataPlace {
 };
 
 inline constexpr std::string_view kStorageLayoutOption = "pravegaservice.storage.layout";
+inline constexpr std::string_view kClusterNameOption = "pravegaservice.clusterName";
 inline constexpr std::string_view kLedgerEnsembleOption = "bookkeeper.zk.connect.uri";
 inline constexpr std::string_view kRollingStorage = "ROLLING_STORAGE";
 

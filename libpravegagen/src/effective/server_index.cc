@@ -59,7 +59,7 @@ IndexedServer::IndexedServer(const ServerConfig& config, ServiceName name, const
   }
   if (const Setting* address = config.property(kLedgerEnsembleOption)) ledgers.ensemble = ensemble_at(*address, workload.namespace_);
   ensemble = config.ensemble;
-  if (const std::string_view cluster = config.text("pravegaservice.clusterName"); !cluster.empty())
+  if (const std::string_view cluster = config.text(kClusterNameOption); !cluster.empty())
     metadata_path = concat({ensemble.chroot, "/pravega/", cluster});
   const auto is_known = [&](std::string_view key) { return config.property(key) == nullptr || config.property(key)->known; };
   if (is_known(kEnsembleSizeOption) && is_known(kAckQuorumOption)) quorums = ledger_quorums(config);

@@ -250,6 +250,8 @@ class StartScript {
     add_option({{}, is_controller ? "-Xms128m" : "-Xms512m"});
     add_options("JAVA_OPTS", Splitting::shell_eval);
     put_options_from(0);
+    // The entrypoint uses the name of the pod as the prefix of the metrics.
+    put(as_property(is_controller ? "controller.metrics.prefix" : "metrics.prefix", {{}, {}, "field/metadata.name", false}));
     if (is_controller) {
       put_script_variables(kControllerScriptVariables);
     } else {

@@ -217,7 +217,7 @@ void decode_body(Spec& into, DecodeContext& context) {
     if (table.find(member.key) == nullptr) report_unknown_field(member.key, {nullptr, table, root}, context);
   }
   const Value* spec = document.find("spec");
-  if (spec == nullptr) return;
+  if (spec == nullptr || context.is_removed(*spec)) return;
   if (spec->is_null()) {
     context.warning(Code::null_value, {"spec"}, "this field is null, so it is treated as unset", "remove this field, or give it a value",
                     Point::key);

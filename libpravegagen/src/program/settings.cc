@@ -255,7 +255,7 @@ void read_with_settings(const Source& source, std::uint32_t index, std::vector<D
 
 Location written_at(const std::vector<Source>& sources, const Location& location) {
   const Source& source = sources[location.source];
-  if (!source.has_settings() || location.span.begin < source.settings_begin) return location;
+  if (!source.is_in_settings(location.span)) return location;
   const auto begin = static_cast<std::uint32_t>(source.settings_begin);
   return {source.settings_source, {location.span.begin - begin, location.span.end - begin}};
 }

@@ -246,10 +246,9 @@ const Table& table_of<AssertConfig>() {
 template <>
 const Table& table_of<LintWaiver>() {
   static constexpr Field kFields[] = {
-      field<&LintWaiver::check>(
-          "check",
-          {.doc = "ID of the waived lint rule, such as `L15`, or code of the waived warning, such as `PVG1515`. Errors cannot be waived.",
-           .required = true}),
+      field<&LintWaiver::check>("check", {.doc = "ID of the waived lint rule, such as `L15`, or code of the waived warning, such as "
+                                                 "`PVG1515`. Only the errors `PVG1326`, `PVG1528` and `PVG1714` can be waived.",
+                                          .required = true}),
       field<&LintWaiver::object>("object", {.doc = "Object to which the waiver applies, as `Kind/name`. For a lint rule, this is a "
                                                    "rendered object such as `StatefulSet/zk`. For a warning, it is a custom resource such "
                                                    "as `PravegaCluster/pravega`. If it is unset, the waiver applies to all objects."}),

@@ -104,8 +104,15 @@ void check_overridden_fields(std::span<const GeneratedProperty> properties, cons
     const std::string text = value.is_string() ? value.string() : value.kind() == Kind::integer ? std::to_string(value.integer()) : "";
     if (is_boolean ? is_true(used) == value.boolean() : property.is_part ? used->find(text) != std::string_view::npos : used == text)
       continue;
+    if (is_boolean) {
+      // Other settings and objects still follow the field.
+      context.warning(Code::replaced_value, path, concat({"the option ", property.option, " contradicts this value"}),
+                      "remove that option");
+      continue;
+    }
+    // Without the option, the servers would use another storage location.
     context.warning(Code::replaced_value, path, concat({"this value has no effect, because the option ", property.option, " overrides it"}),
-                    "remove either this field or that option");
+                    property.is_part ? "remove this field" : "give this field the value of that option, and then remove the option");
   }
 }
 
@@ -193,8 +200,10 @@ void ignored_fields(const ZookeeperResource& resource, DecodeContext& context) {
   }
   if (value_or_empty(spec.persistence).reclaim_policy == "Delete") {
     ignored(context, field_path<&Spec::persistence, &ZookeeperPersistence::reclaim_policy>(),
-            "this policy has no effect in hardened mode, so the PersistentVolumeClaims remain after ZooKeeper is deleted",
-            "remove this field; to delete the data, use `pravegagen teardown`");
+            "with this policy, the pravegagen operator deletes ZooKeeper's PersistentVolumeClaims and their data when this resource is "
+            "deleted; without the operator, they remain",
+            "remove this field; to delete the data on purpose, use `pravegagen teardown --delete-data` or the annotation "
+            "pravegagen.io/delete-data");
   }
   if (is_set(spec.kubernetes_cluster_domain) && spec.kubernetes_cluster_domain != "cluster.local") {
     ignored(context, field_path<&Spec::kubernetes_cluster_domain>(),

@@ -37,7 +37,8 @@ void replaced_variables(const PravegaResource& resource, DecodeContext& context)
     if (!variables.contains(made.name)) continue;
     context.warning(Code::misplaced_value,
                     pravega_path<&PravegaSpec::longterm_storage, &LongTermStorage::custom, &CustomStorage::env>() / made.name,
-                    "this variable overrides the value that is generated from " + std::string(made.field), "remove this variable");
+                    "this variable overrides the value that is generated from " + std::string(made.field),
+                    "remove this variable; if the cluster has data, first set the same value there");
   }
 }
 
@@ -82,24 +83,6 @@ void cache_claim(const PravegaResource& resource, DecodeContext& context) {
   if (!version.empty() && is_version_below(version, "0.7.0")) return;
   ignored(context, pravega_path<&PravegaSpec::cache_volume_claim_template>(),
           "this field has no effect: since Pravega 0.7.0 the cache is in memory");
-}
-
-// These are the values of sizing/starter.cc.
-void placeholders(const PravegaResource& resource, DecodeContext& context) {
-  const LongTermStorage& storage = value_or_empty(pravega_of(resource).longterm_storage);
-  const auto check = [&](const std::optional<std::string>& value, std::string_view placeholder, std::string_view type,
-                         std::string_view field) {
-    if (value != placeholder) return;
-    const FieldPath path = pravega_path<&PravegaSpec::longterm_storage>();
-    context.warning(Code::placeholder, (type == "nfs" ? path / "filesystem" : path) / type / field,
-                    "this value is the placeholder of `pravegagen init`; the location of long-term storage cannot change later",
-                    "replace it with your own location, and check the other fields of this storage");
-  };
-  check(value_or_empty(value_or_empty(storage.filesystem).nfs).server, "nfs.example.com", "nfs", "server");
-  check(value_or_empty(storage.s3).bucket, "example-streams", "s3", "bucket");
-  check(value_or_empty(storage.gcp).bucket, "example-streams", "gcp", "bucket");
-  check(value_or_empty(storage.azure).endpoint, "https://example.blob.core.windows.net", "azure", "endpoint");
-  check(value_or_empty(storage.hdfs).uri, "hdfs://namenode.example.com:8020/", "hdfs", "uri");
 }
 
 void storage(const PravegaResource& resource, DecodeContext& context) {

@@ -17,6 +17,7 @@
 #include "resources/zookeeper_image.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
+#include "text/trim.h"
 
 namespace pvg::rules {
 
@@ -87,7 +88,7 @@ void unknown(Setting setting, Home& home, DecodeContext& context) {
     setting.secret = setting.secret || other->secret;
     warn(setting, Code::misplaced_property,
          "this is a " + std::string(product_text(other->product)) + " property, so it has no effect here",
-         "move it to " + std::string(property_home(other->product)), setting.key_point(), context);
+         move_hint(*other, property_home(other->product)), setting.key_point(), context);
     return;
   }
   const bool may_be_foreign = setting.index || setting.name.find('.') != std::string_view::npos;
@@ -114,7 +115,7 @@ void spelled_twice(const Setting& setting, const FoundProperty& found, const Hom
     warn(setting, Code::property_spelled_twice,
          std::string("spec.pravega.options sets this property to a different value; the value ") +
              (loses ? "in spec.pravega.options" : "set here") + " is used, because it is the later of the two values in alphabetical order",
-         "set the property in only one place", Point::value, context);
+         loses ? "remove this value" : "keep the value that is set here, and set the property in only one place", Point::value, context);
     return;
   }
   if (found.alias != nullptr) return;
@@ -125,7 +126,8 @@ void spelled_twice(const Setting& setting, const FoundProperty& found, const Hom
     warn(setting, Code::property_spelled_twice,
          "this property is also set under its older name " + name +
              (*other == setting.value ? ", with the same value" : ", which takes precedence, so this value is ignored"),
-         "remove " + name, setting.key_point(), context);
+         *other == setting.value ? "remove " + name : concat({"give this option the value of ", name, ", and then remove ", name}),
+         setting.key_point(), context);
   }
 }
 
@@ -185,13 +187,15 @@ void check_server_list(const TextList& list, PropertyReader server, PathMaker ow
   const PropertyReader other = server == PropertyReader::controller ? PropertyReader::segment_store : PropertyReader::controller;
   for (const Setting& setting : home.settings_in(list, owner)) {
     const FoundProperty found = find_property(Product::pravega, setting.name);
-    if (found && found.property->reader == other && found.property->effect == Effect::works) {
+    const bool works = found && (found.property->effect == Effect::works || found.property->effect == Effect::rendered);
+    if (works && found.property->reader == other) {
       plain_secret(setting, *found.property, home, context);
       const bool controller = other == PropertyReader::controller;
       warn(setting, Code::misplaced_property,
            std::string("only the ") + (controller ? "controller" : "segment store") +
                " reads this property, so it has no effect in the JVM options of the " + (controller ? "segment store" : "controller"),
-           std::string("move it to ") + (controller ? "controllerjvmOptions" : "segmentStoreJVMOptions") + " or to spec.pravega.options",
+           move_hint(*found.property,
+                     concat({controller ? "controllerjvmOptions" : "segmentStoreJVMOptions", " or to spec.pravega.options"})),
            Point::value, context);
     } else {
       check(setting, found, home, context);
@@ -266,11 +270,11 @@ void bookkeeper_jvm_properties(const BookkeeperResource& resource, DecodeContext
     if (own) plain_secret(setting, *own.property, Home{}, context);
     if (own && !reads_all && own.property->reader == PropertyReader::server) {
       warn(setting, Code::property_without_effect,
-           "this property has no effect as a JVM option: bookies read it only from their configuration file", "move it to spec.options",
-           Point::value, context);
+           "this property has no effect as a JVM option: bookies read it only from their configuration file",
+           move_hint(*own.property, "spec.options"), Point::value, context);
     } else if (!own && has_known_component(Product::pravega, setting.name) && find_property(Product::pravega, setting.name)) {
       warn(setting, Code::misplaced_property, "this is a Pravega property, so it has no effect here",
-           "move it to " + std::string(property_home(Product::pravega)), Point::value, context);
+           move_hint(*find_property(Product::pravega, setting.name).property, property_home(Product::pravega)), Point::value, context);
     }
   }
 }

@@ -63,7 +63,7 @@ void ephemeral_ensemble(const ZookeeperResource& resource, DecodeContext& contex
   context.warning(Code::lost_data, field_path<&ZookeeperClusterSpec::storage_type>(),
                   "with ephemeral storage, ZooKeeper can lose all its data if a majority of its pods are deleted at the same time; Pravega "
                   "and BookKeeper would then lose their metadata",
-                  "set `storageType: persistence` to give each server a persistent volume");
+                  "set `storageType: persistence` in a new cluster; a running ensemble loses its data with that change");
 }
 
 void sub_paths(const BookkeeperResource& resource, DecodeContext& context) {
@@ -72,7 +72,7 @@ void sub_paths(const BookkeeperResource& resource, DecodeContext& context) {
     if (!option(value_or_empty(resource.spec.options), key)) continue;
     context.warning(Code::ignored_value, field_path<&BookkeeperClusterSpec::options>() / key,
                     "this option has no effect because each directory has its own PersistentVolumeClaim",
-                    "remove this option, or set spec.storage.layout to \"shared\"");
+                    "remove this option; or, for a new cluster, set spec.storage.layout to \"shared\"");
   }
 }
 
@@ -230,7 +230,7 @@ void storage_type(const ZookeeperResource& resource, DecodeContext& context) {
   } else if (!is_ephemeral(spec) && spec.ephemeral) {
     context.warning(Code::ignored_value, field_path<&ZookeeperClusterSpec::ephemeral>(),
                     "this field has no effect because spec.storageType is not \"ephemeral\"",
-                    "remove this field, or set spec.storageType to \"ephemeral\"");
+                    "remove this field; or, for a new cluster, set spec.storageType to \"ephemeral\"");
   }
 }
 

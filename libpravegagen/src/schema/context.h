@@ -39,6 +39,9 @@ class DecodeContext {
   [[nodiscard]] bool has_one_node() const { return one_node_; }
   [[nodiscard]] const Document& document() const { return document_; }
 
+  // A setting removes a field by setting it to null.
+  [[nodiscard]] bool is_removed(const Value& value) const { return value.is_null() && source_.is_in_settings(value.span()); }
+
   // The bytes of a value as the user wrote them: hints quote "0.10", not 0.1.
   [[nodiscard]] std::string_view written(const Value& value) const {
     return std::string_view(source_.text).substr(value.span().begin, value.span().end - value.span().begin);

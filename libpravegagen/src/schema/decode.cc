@@ -259,6 +259,7 @@ void decode_text_map(const Field& row, const Value& value, const Path& path, voi
   }
   std::vector<TextMap::value_type> entries;
   for (const Member& entry : value.members()) {
+    if (context.is_removed(entry.value)) continue;
     const Path entry_path = path / entry.key;
     if (!entry.value.is_string()) {
       const bool secret = row.facts.secret || is_secret_key(entry.key);
@@ -341,6 +342,7 @@ void decode_object(const Value& value, const Scope& scope, void* object, DecodeC
   for (const Member& member : value.members()) {
     const Field* row = scope.table.find(member.key);
     const Path path = scope.path / member.key;
+    if (row != nullptr && context.is_removed(member.value)) continue;
     if (row == nullptr) {
       report_unknown_field(member.key, scope, context);
     } else if (row->facts.extension && context.mode() == Mode::operators) {

@@ -231,7 +231,7 @@ void PassThroughChecker::check_entries(const Value& value, const KubernetesField
   for (const Member& member : value.members()) {
     if (!member.value.is_null()) {
       check_one(member.value, field, Demand::all, path / member.key);
-    } else if (!patch) {
+    } else if (!patch && !context_.is_removed(member.value)) {
       context_.warning(Code::null_value, (path / member.key).own(), "this key has a null value", "remove this field, or give it a value");
     }
   }

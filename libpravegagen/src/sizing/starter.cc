@@ -201,21 +201,24 @@ constexpr std::array kStorages = {
     Storage{"s3", R"(      # FILL IN: an existing bucket, its region, and a Secret with access keys for the bucket. To create the Secret:
       #   kubectl create secret generic s3 --from-literal=ACCESS_KEY_ID=… --from-literal=SECRET_KEY=…
       # For an S3-compatible service other than Amazon S3, also set endpoint, for example to https://objects.example.com.
-      s3: {bucket: example-streams, region: $region, credentialsSecret: s3}
+      $prefix_note
+      s3: {bucket: example-streams, prefix: $prefix, region: $region, credentialsSecret: s3}
 )"},
     Storage{
         "azure",
         R"(      # FILL IN: an existing container, the endpoint of its storage account, and a Secret with the account's connection string.
       # To create the Secret:
       #   kubectl create secret generic azure --from-literal=CONNECTION_STRING=…
-      azure: {container: streams, endpoint: "https://example.blob.core.windows.net", credentialsSecret: azure}
+      $prefix_note
+      azure: {container: streams, prefix: $prefix, endpoint: "https://example.blob.core.windows.net", credentialsSecret: azure}
 )"},
     Storage{
         "gcp",
         R"(      # FILL IN: an existing bucket, and a Secret with the values from a Google service account key file. To create the Secret:
       #   kubectl create secret generic gcp --from-literal=ACCOUNT_TYPE=service_account --from-literal=PROJECT_ID=… \
       #     --from-literal=PRIVATE_KEY_ID=… --from-literal=PRIVATE_KEY=… --from-literal=CLIENT_EMAIL=… --from-literal=CLIENT_ID=…
-      gcp: {bucket: example-streams, credentialsSecret: gcp}
+      $prefix_note
+      gcp: {bucket: example-streams, prefix: $prefix, credentialsSecret: gcp}
 )"},
     Storage{"hdfs", R"(      # FILL IN: the address of the NameNode, and an existing directory for this cluster.
       hdfs: {uri: "hdfs://namenode.example.com:8020/", root: /pravega, replicationFactor: 3}
@@ -254,6 +257,8 @@ Words words_of(std::size_t size, std::string_view storage) {
   for (const SizeRow& row : kSizeRows) words.set(row.word, row.values[size]);
   words.set("storage", storage);
   words.set("region", "eu-central-1");
+  words.set("prefix_note", "# Give each cluster its own prefix, also if you deploy this file to several namespaces.");
+  words.set("prefix", "pravega/");
   words.set("failure", "node");
   words.set("sharing", " Different components share nodes.");
   words.set("zookeeper_role", "ZooKeeper stores the metadata of BookKeeper and Pravega.");
@@ -326,6 +331,9 @@ void check_starter_names(const StarterChoice& choice, Diagnostics& diagnostics) 
 
 void set_starter_names(const StarterChoice& choice, Words& words) {
   words.set("namespace", choice.namespace_.empty() ? "" : ", namespace: " + yaml_string(choice.namespace_));
+  // With a slash after the namespace, this prefix could be inside the default prefix of another cluster.
+  const std::string name(choice.name.empty() ? "pravega" : choice.name);
+  words.set("prefix", (choice.namespace_.empty() ? name : std::string(choice.namespace_) + "." + name) + "/");
   for (const std::string part : {"zookeeper", "bookkeeper", "pravega"}) {
     const bool is_main = part == "pravega" || part == choice.only;
     words.set(part + "_name", choice.name.empty() ? part : yaml_string(std::string(choice.name) + (is_main ? "" : "-" + part)));

@@ -27,7 +27,19 @@ std::string accept_key(Code code, std::string_view object) { return code_text(co
 
 std::string_view severity_text(Severity severity) { return severity == Severity::error ? "error" : "warning"; }
 
+// A skipped document has a hint if it was probably meant for pravegagen.
+bool is_about_other_manifest(const Diagnostic& diagnostic) { return diagnostic.code == Code::passed_over && diagnostic.hint.empty(); }
+
+bool Diagnostics::is_waived(const Diagnostic& diagnostic) const {
+  return std::ranges::any_of(waivers_, [&](const WarningWaiver& waiver) {
+    return waiver.code == diagnostic.code && (waiver.resource.empty() || waiver.resource == diagnostic.resource);
+  });
+}
+
 void Diagnostics::add(Diagnostic diagnostic) {
+  // An accepted error is never counted, because it would stop the later passes.
+  const bool can_be_accepted = diagnostic.code == Code::certain_loss || diagnostic.code == Code::placeholder;
+  if (can_be_accepted && is_waived(diagnostic)) return;
   if (diagnostic.hint.empty() && (has_false_space(diagnostic.message) || has_false_space(diagnostic.path.text()))) {
     diagnostic.hint = "replace the Unicode space character (such as a no-break space) with an ordinary space";
   }
@@ -50,16 +62,15 @@ void Diagnostics::sort() {
 }
 
 void Diagnostics::drop_waived() {
-  for (const WarningWaiver& waiver : waivers_) {
-    std::erase_if(all_, [&](const Diagnostic& one) {
-      return one.severity == Severity::warning && one.code == waiver.code && (waiver.resource.empty() || waiver.resource == one.resource);
-    });
-  }
+  std::erase_if(all_, [&](const Diagnostic& one) { return one.severity == Severity::warning && is_waived(one); });
 }
 
 void Diagnostics::escalate() {
-  for (Diagnostic& d : all_) d.severity = Severity::error;
-  errors_ = all_.size();
+  for (Diagnostic& one : all_) {
+    if (one.severity == Severity::error || is_about_other_manifest(one)) continue;
+    one.severity = Severity::error;
+    ++errors_;
+  }
 }
 
 namespace {

@@ -65,7 +65,10 @@ struct Diagnostic {
   std::string resource = {};  // The document that contains the location, as "Kind/name".
 };
 
-// Acknowledges the warnings with one code, in one resource or (if that is empty) in all.
+// Returns whether the diagnostic only reports that the input also contains a manifest for another tool.
+[[nodiscard]] bool is_about_other_manifest(const Diagnostic& diagnostic);
+
+// Acknowledges the warnings with one code, in one resource or (if that is empty) in all. It also accepts the errors PVG1326 and PVG1528.
 struct WarningWaiver {
   Code code;
   std::string resource;
@@ -83,12 +86,15 @@ class Diagnostics {
   // By source, then place, then code; equal ones are dropped.
   void sort();
   void waive(WarningWaiver waiver) { waivers_.push_back(std::move(waiver)); }
-  // Removes the warnings that a waiver matches. It never removes an error.
+  // Removes the warnings that a waiver matches. add() has already omitted the accepted errors.
   void drop_waived();
-  // Turns every warning into an error (--strict).
+  // Turns the warnings into errors (--strict), except those about other manifests.
   void escalate();
+  void set_hint(std::size_t index, std::string hint) { all_[index].hint = std::move(hint); }
 
  private:
+  [[nodiscard]] bool is_waived(const Diagnostic& diagnostic) const;
+
   std::vector<Diagnostic> all_;
   std::vector<WarningWaiver> waivers_;
   std::size_t errors_ = 0;

@@ -29,6 +29,7 @@ struct Source {
   bool makes_config = false;  // of the source of nothing but settings: no RenderConfig of the input takes them
 
   [[nodiscard]] bool has_settings() const { return settings_begin != 0; }
+  [[nodiscard]] bool is_in_settings(Span span) const { return has_settings() && span.begin >= settings_begin; }
 };
 
 // Both count from 1; a column is a code point of the line, a tab is one.

@@ -343,6 +343,13 @@ class ApplyTest(unittest.TestCase):
         self.assertRegex(errors, r"the last line of the log\n.*Job/\S+ failed")
         self.assertEqual(self.objects()["StatefulSet/zk"]["spec"]["replicas"], 3)
 
+    def test_teardown_accepts_an_input_that_apply_rejects(self) -> None:
+        self.expect(0, "apply")
+        harmful = '--set=ZookeeperCluster.spec.config.additionalConfig.sessionRequireClientSASLAuth="true"'
+        self.expect(3, "apply", harmful)
+        self.expect(0, "teardown", "--apply", "--delete-data", "--yes", harmful)
+        self.assertEqual(self.objects(), {})
+
     def test_teardown_needs_confirmation_and_can_run_again(self) -> None:
         self.expect(0, "apply")
         self.expect(1, "teardown", "--apply")

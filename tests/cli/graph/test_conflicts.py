@@ -78,8 +78,9 @@ def test_every_route(workspace, name, command):
         return conflicts(workspace.run(command, *more, *flags, path))
 
     assert verdict("both.yaml") == verdict("fleet", "--fleet") == ((3, ["error"]) if name in SHARED else (0, []))
+    expected = (0, []) if name in SEPARATE else (0, ["warning"]) if name == "domain" else (3, ["error"])  # An address loses no data.
     for environment in ("dev", "prod"):
-        assert verdict("fleet/base", f"--environment={environment}") == (0, ["warning"] if name in SHARED else [])
+        assert verdict("fleet/base", f"--environment={environment}") == expected
 
 
 def test_node_ports_can_be_in_different_kubernetes_clusters(workspace):

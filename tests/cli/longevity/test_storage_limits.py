@@ -33,7 +33,7 @@ def storage_options(objects):
 
 
 def warnings(settings):
-    return [path for code, path in findings(settings) if code == "PVG1527"]
+    return [path for code, path in findings(settings) if code in ("PVG1527", "PVG1528")]
 
 
 @pytest.mark.parametrize("route", ROUTES)
@@ -76,7 +76,8 @@ def test_option_takes_precedence_and_is_checked(name, options, count):
 
 def test_plan_names_the_restarts_that_existing_azure_segments_need(tmp_path):
     azure = {STORAGE: FIELDS["AZURE"]}
-    previous = {f"{PV}.options": {"storage.appends.enable": "false", "writer.rollover.size.bytes.max": "134217728"}}
+    previous = {f"{PV}.options": {"storage.appends.enable": "false", "writer.rollover.size.bytes.max": "134217728"},
+                f"{CONFIG}.lint.waivers": [{"check": "PVG1528", "reason": "the settings of an earlier release"}]}
     (tmp_path / "live.json").write_text(run({**azure, **previous}, "render", "-o", "list").stdout)
     plan = run(azure, "plan", "--live", tmp_path / "live.json")
     assert "at least every 14 days" in " ".join(plan.stdout.split()), plan

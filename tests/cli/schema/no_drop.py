@@ -80,6 +80,7 @@ BASES = {
         CONFIG + ".podSecurity": "privileged",
         ZK + ".replicas": 1,
         ZK + ".storageType": "ephemeral",
+        CONFIG + ".lint.waivers": [{"check": "PVG1528", "reason": "a test cluster"}],
         BK + ".replicas": 3,
         PRAVEGA + ".controllerReplicas": 1,
         PRAVEGA + ".segmentStoreReplicas": 1,

@@ -31,6 +31,7 @@ ACCELERATED = {"pravegaservice.container.count": 1, "pravegaservice.cache.size.m
 
 def rendered_options(pravegagen):
     spec = subprocess.check_output([pravegagen, "init", "--size=production", "--storage=azure"], stderr=subprocess.DEVNULL)
+    spec = spec.replace(b"example.blob", b"streams.blob")
     objects = json.loads(subprocess.run([pravegagen, "render", "-o", "json", "-"], input=spec, capture_output=True, check=True).stdout)
     (config,) = (one["data"] for one in objects if one.get("data", {}).get("TIER2_STORAGE"))
     return dict(re.findall(r"-D((?:storage|writer|attributeindex)\.\S+)=(\S+)", config["JAVA_OPTS"]))

@@ -31,7 +31,7 @@ def test_two_environments(start_plane, pravegagen, tmp_path):
     assert ready("dev") == {"zookeeper": 3, "bookie": 3, "autorecovery": 1, "store": 2, "controller": 2}
     assert ready("prod") == {"zookeeper": 3, "bookie": 6, "autorecovery": 1, "store": 4, "controller": 2}
 
-    assert "PVG1922" in run(1, "apply", "--yes", "-n", "prod", ".")
+    assert "PVG1922" in run(3, "apply", "--yes", "-n", "prod", ".")
     base.write_text(base.read_text().replace("controllerReplicas: 2", "controllerReplicas: 3"))
     matrix.write_text(matrix.read_text().replace("segmentStoreReplicas=4", "segmentStoreReplicas=5"))
     for name in ("dev", "prod"):

@@ -130,6 +130,8 @@ TEST(PropertyRules, ADefaultIsTaken) {
     if (property.otherwise().empty() || property.effect == Effect::fixed) return;
     if (property.key() == "pravegaservice.cache.size.max") return;  // more than there is of direct memory by default
     for (const Diagnostic& d : said(product, name, property.otherwise())) {
+      // The server's own default is a log in memory, which the image replaces.
+      if (d.code == Code::certain_loss && property.key() == "pravegaservice.dataLog.impl.name") continue;
       EXPECT_TRUE(d.code == Code::property_without_effect || d.code == Code::plain_secret || d.code == Code::risky_property ||
                   d.code == Code::idle_controllers || d.code == Code::relative_path || d.code == Code::ignored_value ||
                   d.code == Code::quorum_sizes || d.code == Code::rack_script_missing || d.code == Code::early_recovery ||

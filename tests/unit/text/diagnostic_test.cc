@@ -108,11 +108,13 @@ TEST(Diagnostics, DropsWhatIsSaidTwice) {
   EXPECT_EQ(all.error_count(), 2U);
 }
 
-TEST(Diagnostics, EscalateMakesEverythingAnError) {
+TEST(Diagnostics, EscalateSparesOnlyOtherManifests) {
   Diagnostics all;
-  all.add(at(0, 1, Code::passed_over, Severity::warning));
+  all.add(at(0, 1, Code::ignored_value, Severity::warning));
+  all.add(at(0, 2, Code::passed_over, Severity::warning));
   all.escalate();
   EXPECT_EQ(all.error_count(), 1U);
+  EXPECT_EQ(all.all()[1].severity, Severity::warning);
   EXPECT_EQ(all.all()[0].severity, Severity::error);
 }
 

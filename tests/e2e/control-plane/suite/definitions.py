@@ -22,6 +22,8 @@ OURS = {"pravega.pravega.io/v1beta1": "PravegaCluster", "bookkeeper.pravega.io/v
 QUANTITIES = "CEL has quantities from Kubernetes 1.29 on, and sizes of the JVM never"
 CATALOGUE = "a rule per property costs more than a server allows"
 UNDECIDED = {
+    "PVG1326": "a waiver in the RenderConfig can accept it",
+    "PVG1528": "a waiver in the RenderConfig can accept it",
     "PVG1309": "which options java has, and which go together, is a table of a thousand rows",
     "PVG1310": "entries of text take loops over loops in CEL, which cost more than a server allows",
     "PVG1312": "texts taken apart sign by sign cost more than a server allows",
