@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "compare/own_job.h"
 #include "compare/ownership.h"
 #include "health/server_settings.h"
 #include "operations/guard_permits.h"
