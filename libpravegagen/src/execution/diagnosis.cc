@@ -40,6 +40,7 @@ Value revertible_content(const Value& object) {
 
 Obstacle find_obstacle(const Action& action, Cluster& cluster, const std::function<std::vector<Value>(const std::string&)>& events) {
   const ObjectRef& target = action.object;
+  if (target.name.empty()) return {};  // The action selects its objects by their labels.
   if (target.kind == "Pod") return {pod_problem(cluster.find(target))};
   const Value owner = target.has_pods() ? cluster.find(target) : Value();
   const Value& selector = at(owner, {"spec", "selector", "matchLabels"});
