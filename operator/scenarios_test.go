@@ -280,8 +280,14 @@ func TestDeletionKeepsEnsemble(t *testing.T) {
 func TestNamespaceDeletion(t *testing.T) {
 	scenario(t, "", func(m *managed) {
 		m.install("{}")
+		storage := m.get("PersistentVolumeClaim", "pv-tier2").GetUID()
 		m.stop()
 		m.delete("Namespace", m.namespace)
+		m.awaitNone(installedKinds...)
+		if m.get("PersistentVolumeClaim", "pv-tier2").GetUID() != storage {
+			m.Error("the PVC of long-term storage was deleted")
+		}
+		m.patch("PersistentVolumeClaim", "pv-tier2", "{metadata: {finalizers: null}}")
 		m.until("the namespace to be deleted", func() error { return expect(m.get("Namespace", m.namespace).GetUID() == "", "it exists") })
 	})
 }

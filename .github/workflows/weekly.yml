@@ -13,7 +13,7 @@ jobs:
         lane: [static-analysis, simulation-seeds, differential-long, sanitizers-long, sanitizers-full-inputs, fuzzing, coverage, toolchains,
                packages, release-files, benchmarks, control-plane-long, control-plane-scenarios, operator-scenarios, gitops, simulation-proofs,
                alerts, applications, authentication, auto-recovery, autoscaling, availability, backups, certificates,
-               ensembles, gallery-nodes, identity, installation, network, operator-nodes, repairs, scaling, servers, storage-failures,
+               ensembles, gallery-nodes, identity, installation, kept-storage, network, operator-nodes, repairs, scaling, servers, storage-failures,
                stuck-pods, sustained-load, updates, upgrades, workloads, zookeeper, pause-benchmark]
     steps:
       - uses: actions/checkout@v5

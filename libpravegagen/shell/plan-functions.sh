@@ -151,6 +151,11 @@ require_ours() {
 
 was_not_created() { is_absent "$1" || plan_outdated "$1 has been created"; }
 
+was_not_recreated() {
+  read_fields '{.metadata.uid},{.metadata.deletionTimestamp}' "$1"
+  [[ $fields != ?*, ]] || plan_outdated "$1 has been created again"
+}
+
 is_ready() {
   local state generation observed
   read_fields '{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status},{.metadata.generation},{.status.conditions[?(@.type=="Ready")].observedGeneration}' "$1"

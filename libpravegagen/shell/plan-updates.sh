@@ -30,6 +30,16 @@ patch_object() {
   preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p "$patch"
 }
 
+# Usage: remove_finalizer OBJECT FINALIZER PLANNED_UID. The patch replaces the list, so it requires the version that was read.
+remove_finalizer() {
+  local version uid finalizers
+  read_fields '{.metadata.resourceVersion},{.metadata.uid},{.metadata.finalizers}' "$1"
+  IFS=, read -r version uid finalizers <<<"$fields"
+  [[ $finalizers == *"\"$2\""* && $uid == "${3:-$uid}" ]] && is_ours "$1" || return 0
+  finalizers=${finalizers/,\""$2"\"/} finalizers=${finalizers/\""$2"\",/} finalizers=${finalizers/\""$2"\"/}
+  preconditions && kube patch "$1" --type=merge --field-manager=pravegagen -p '{"metadata":{"resourceVersion":"'"$version"'","finalizers":'"$finalizers"'}}'
+}
+
 # Usage: requests_more PVC SIZE
 requests_more() {
   read_fields '{.spec.resources.requests.storage}' "$1"

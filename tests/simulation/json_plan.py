@@ -37,7 +37,11 @@ def perform_action(world, action, known):
     if key not in known or not is_unchanged(key):
         return
     target = {**action["object"], "uid": known[key].uid}
-    if action["operation"] == "patch":
+    if "removesFinalizer" in action:
+        metadata = world.cluster.get(*key)["metadata"]
+        others = [name for name in metadata["finalizers"] if name != action["removesFinalizer"]]
+        world.write({"verb": "patch", "object": target, "body": {"metadata": {"finalizers": others, "resourceVersion": metadata["resourceVersion"]}}})
+    elif action["operation"] == "patch":
         world.write({"verb": "patch", "object": target, "body": action["patch"]})
     elif action["operation"] == "delete":
         perform_write(world, {"verb": "delete", "object": target, "propagationPolicy": "Foreground" if key[0] in WORKLOADS else "Background"})

@@ -63,6 +63,9 @@ def disruption(world, state, old, new):
     """Describes how a write exceeds a PodDisruptionBudget or costs the quorum, if it does."""
     if not (pods := [pod for pod in stopped_pods(world, state, old, new) if serves(state, pod.name)]):
         return None
+    # All pods must release a deleted PVC that they share before it can be recreated.
+    if any(is_deleting(state[PVC, name]) and is_retained(state, name) for name in claims_of(pods[0]) if (PVC, name) in state):
+        return None
     stopped = [pod.name for pod in pods]
     workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items()
                  if kind == "StatefulSet" and obj.uid not in world.foreign]
@@ -97,9 +100,13 @@ def deletion_of_used_claim(world, state, old, new):
     return None
 
 
+def is_retained(state, claim):
+    return at(state.get(("PersistentVolume", state[PVC, claim]["spec"].get("volumeName"))), "spec", "persistentVolumeReclaimPolicy") == "Retain"
+
+
 def loss_of_deleted_claim(world, state, old, new):
     for pod in stopped_pods(world, state, old, new):
-        deleted = [name for name in claims_of(pod) if (PVC, name) in state and is_deleting(state[PVC, name])]
+        deleted = [name for name in claims_of(pod) if (PVC, name) in state and is_deleting(state[PVC, name]) and not is_retained(state, name)]
         if deleted and pod.name not in world.change.replace and (new is None or pod.name in pod_names(new)):
             return f"stopping {pod.name} completes the deletion of {PVC}/{deleted[0]}"
     return None

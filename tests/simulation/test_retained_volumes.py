@@ -80,6 +80,9 @@ class VolumeCase(unittest.TestCase):
         self.delete(lambda kind, name: kind not in (PVC, "Pod") and name.startswith(prefix))
 
     def lose(self, part: str) -> None:
+        for claim in self.cluster.all(PVC):
+            if part in claim.name:
+                self.cluster.patch(PVC, claim.name, {"metadata": {"finalizers": [api_server.PVC_PROTECTION]}})
         self.delete(lambda kind, name: kind == PVC and part in name)
 
     def remove_metadata(self, *fields: str) -> None:

@@ -222,7 +222,7 @@ int plan_and_run_inputs(const Arguments& arguments, bool teardown, Session& sess
   const auto read_live = [&](const Request& given, Inputs& live) {
     if (Failure failure = reader.answer(reads, given, live); failure || teardown) return failure;
     add_admitted_objects(inputs, given, dry_run, live);
-    return reader.read_independent_pods(inputs, given, live);
+    return reader.read_dependent_objects(inputs, given, live);
   };
   request.format = PVG_FORMAT_JSON;
   const Replan replan = teardown ? Replan() : [&] {

@@ -50,7 +50,7 @@ Failure ask_kubectl(Connection connection, const Inputs& resources, const Reques
     return output;
   };
   if (!failure && !reads.empty()) add_admitted_objects(resources, request, dry_run, live);
-  if (!failure && !reads.empty()) failure = reader.read_independent_pods(resources, request, live);
+  if (!failure && !reads.empty()) failure = reader.read_dependent_objects(resources, request, live);
   for (pravegagen::Input& input : live.list) input.name = "<kubectl>";
   return failure;
 }
@@ -170,10 +170,16 @@ Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const Request& 
   return std::nullopt;
 }
 
-Failure LiveReader::read_independent_pods(const Inputs& resources, Request request, Inputs& live) {
+Failure LiveReader::read_dependent_objects(const Inputs& resources, Request request, Inputs& live) {
   request.format = PVG_FORMAT_JSON;
-  const pvg::Value step = parsed_step(call("next", request, resources.list, live.list));
+  pvg::Value step = parsed_step(call("next", request, resources.list, live.list));
   std::vector<pvg::Value> reads;
+  for (const pvg::Value& read : items(at(step, "reads"))) {
+    if (read.text_at("kind") == "PersistentVolume") reads.push_back(read);
+  }
+  if (Failure failure = answer(reads, request, live)) return failure;
+  if (!reads.empty()) step = parsed_step(call("next", request, resources.list, live.list));
+  reads.clear();
   for (const pvg::Value& read : items(at(step, "reads"))) {
     if (read.text_at("labelSelector") == pvg::kIndependentPodSelector) reads.push_back(read);
   }

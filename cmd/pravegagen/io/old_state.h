@@ -33,8 +33,9 @@ class LiveReader {
 
   // Adds an answer for each read.
   [[nodiscard]] Failure answer(const std::vector<pvg::Value>& reads, const Request& request, Inputs& live);
-  // Call this after answer(). If the plan would delete an object that a pod of another application references, it adds those pods.
-  [[nodiscard]] Failure read_independent_pods(const Inputs& resources, Request request, Inputs& live);
+  // Call this after answer(). It adds the volume of a PVC that the plan would recover. If the plan would delete an object that a pod of
+  // another application references, it adds those pods.
+  [[nodiscard]] Failure read_dependent_objects(const Inputs& resources, Request request, Inputs& live);
 
  private:
   [[nodiscard]] Failure get_optional(std::span<const pvg::Value> reads, std::string& output);

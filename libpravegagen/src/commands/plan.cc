@@ -21,10 +21,12 @@
 #include "operations/steps.h"
 #include "plan/conflicts.h"
 #include "plan/helm_release.h"
+#include "plan/recreation.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
 #include "plan/rollout.h"
 #include "plan/server_jobs.h"
+#include "plan/storage_recovery.h"
 #include "plan/teardown.h"
 #include "plan/volume_record.h"
 #include "printers/stage_script.h"
@@ -298,6 +300,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
                    Plan& plan, Diagnostics& diagnostics) {
   Stages& stages = plan.stages;
   for (const ComparedObject& object : state.conflicts) stages.blockers.push_back(conflict_with(object));
+  const std::vector<StorageRecovery> recoveries = find_recoveries(state.after, plan.volumes, state.context, stages.blockers);
   if (!stages.blockers.empty()) return;
   if (old == OldState::live && state.before.empty() && !has_claims(state.after, state.context)) {
     check_first_installation(state.after, state.context, stages, diagnostics);
@@ -337,6 +340,9 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   if (old == OldState::live) input.state = std::move(state.context);
   input.clusters = cluster_names(now.program);
   input.clusters.insert(input.clusters.end(), state.replaced_bookies.begin(), state.replaced_bookies.end());
+  for (const StorageRecovery& recovery : recoveries) {
+    for (const ComparedObject& set : recovery.stores) omit_with_pods(set, input);
+  }
   check_restart(input, diagnostics);
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
@@ -362,6 +368,9 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   if (old == OldState::live) write_as(state.owner, stages);
   guard::permit_changes(input.before, input.after, stages);
   if (now.platform.tool == Tool::helm) keep_helm_ownership(input, stages);
+  for (const StorageRecovery& recovery : recoveries) {
+    if (stages.blockers.empty()) add_recovery(recovery, stages);
+  }
   const std::string pause = input.before.empty() || stages.stages.empty() ? std::string() : pause_note(state.owner.tool);
   if (!pause.empty()) stages.notes.insert(stages.notes.begin(), pause);
   mask_sentences(stages);
@@ -388,6 +397,8 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
   if (!result.diagnostics.has_errors()) {
     plan.differences = filled_differences(state.before, state.after);
+    if (!volumes_to_recover(state.after, state.context).empty())
+      plan.volumes = read_objects(sources, new_count, sources.size(), result.diagnostics);
     complete_plan(sources, options, now, old, state, plan, result.diagnostics);
   }
   const Stages& stages = plan.stages;

@@ -11,6 +11,7 @@ namespace pvg {
 
 struct Plan {
   std::vector<ObjectDifference> differences = {};  // The caller sets them.
+  std::vector<ComparedObject> volumes = {};        // The caller sets them too: the live objects that volumes_to_recover() names.
   std::vector<change::Finding> findings = {};
   Stages stages = {};
   std::vector<Action> records = {};  // The result of record_volumes() for a live plan.

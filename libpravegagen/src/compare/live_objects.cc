@@ -226,9 +226,11 @@ void strip_metadata(Value& metadata, const Value* wanted) {
   }
   Value* finalizers = metadata.find("finalizers");
   if (finalizers == nullptr || !finalizers->is_list()) return;
-  // A finalizer that the manifest does not set belongs to another controller.
-  erase_if(finalizers->items(),
-           [&](const Value& item) { return wanted == nullptr || std::ranges::count(items(at(*wanted, "finalizers")), item) == 0; });
+  // A finalizer that the manifest does not set belongs to another controller, except for our own.
+  erase_if(finalizers->items(), [&](const Value& item) {
+    if (wanted == nullptr) return true;
+    return item != Value(names::kStorageFinalizer) && std::ranges::count(items(at(*wanted, "finalizers")), item) == 0;
+  });
 }
 
 // Members that the wanted value does not have; lists only where they are as long.

@@ -79,8 +79,9 @@ void add_storage_claim(const StorageClaimModel& claim, const WorkloadModel& work
     graph.add(Component::long_term_storage, Role::volume, workload.origin,
               kube::PersistentVolume{{claim.volume_name, "", "", claim.labels, claim.annotations}, claim.volume_spec});
   }
-  graph.add(Component::long_term_storage, Role::claim, workload.origin,
-            kube::PersistentVolumeClaim{build::metadata(claim.name, workload, claim.labels, claim.annotations), claim.spec});
+  kube::ObjectMeta metadata = build::metadata(claim.name, workload, claim.labels, claim.annotations);
+  metadata.finalizer = claim.finalizer;
+  graph.add(Component::long_term_storage, Role::claim, workload.origin, kube::PersistentVolumeClaim{std::move(metadata), claim.spec});
 }
 
 std::vector<kube::PolicyRule> rules(const PermissionModel& permission) {

@@ -167,6 +167,10 @@ Outcome check_preconditions(const Action& action, const Value& object, Cluster& 
   if (!required.absent_claim.empty() && !cluster.find({"v1", "PersistentVolumeClaim", namespace_, required.absent_claim}).is_null()) {
     return {Verdict::outdated, "PersistentVolumeClaim/" + required.absent_claim + " was created after the plan"};
   }
+  if (!required.deleted_claim.empty()) {
+    const Value claim = cluster.find({"v1", "PersistentVolumeClaim", namespace_, required.deleted_claim});
+    if (!claim.is_null() && !is_being_deleted(claim)) return {Verdict::outdated, reference_of(claim).title() + " has been created again"};
+  }
   if (const std::optional<DrainedPod>& drained = required.drained_pod) {
     const Value job = cluster.find({"batch/v1", "Job", namespace_, drained->job});
     if (has_started_since(cluster.find({"v1", "Pod", namespace_, drained->pod}), job)) {

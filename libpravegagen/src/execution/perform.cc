@@ -106,6 +106,7 @@ class ActionRun {
 
   // A teardown that runs again patches objects that it has already deleted.
   Outcome operator()(const op::Patch& one) {
+    if (!one.removes_finalizer.empty()) return remove_finalizer(one.removes_finalizer);
     if (!read()) return target_.uid.empty() ? Outcome() : missing_object(target_);
     if (requests_less(one.patch, object_)) return {};
     if (one.scales_down_to && desired_replicas(object_) <= *one.scales_down_to) return {};
@@ -230,6 +231,12 @@ class ActionRun {
     if (filled_differences(current, desired).empty()) return {};
     tree.find("metadata")->erase("finalizers");
     return merge_patch(tree, with_kept_fields(live, manifest));
+  }
+
+  Outcome remove_finalizer(const std::string& name) {
+    if (!read() || is_foreign(object_)) return {};
+    Value change = finalizer_removal(object_, name);
+    return change.is_null() ? Outcome() : guarded(writing(patch(std::move(change), true)));
   }
 
   Outcome remove(std::string_view propagation, const op::Delete& options) {

@@ -87,6 +87,13 @@ Value metadata_write(const Value& live, std::string_view member, Value value) {
   return patch_write(live, Value::map({{"metadata", Value::map({{member, std::move(value)}})}}), is_list);
 }
 
+Value finalizer_removal(const Value& live, std::string_view name) {
+  const Value::List& all = items(at(live, {"metadata", "finalizers"}));
+  Value::List others = all;
+  erase_if(others, [&](const Value& one) { return one == Value(name); });
+  return others.size() == all.size() ? Value() : Value::map({{"metadata", Value::map({{"finalizers", std::move(others)}})}});
+}
+
 Value merge_patch(const Value& from, const Value& to) {
   Value patch = Value(Value::Map());
   for (const Member& old : members(from)) {

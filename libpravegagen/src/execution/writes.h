@@ -34,4 +34,7 @@ namespace pvg {
 // keeps those that `from` omits.
 [[nodiscard]] Value merge_patch(const Value& from, const Value& to);
 
+// Returns the merge patch that removes one finalizer, or null if the object lacks it. It replaces the list, so it must be exclusive.
+[[nodiscard]] Value finalizer_removal(const Value& live, std::string_view name);
+
 }  // namespace pvg

@@ -138,6 +138,12 @@ template <typename Sink>
 void metadata(Sink& sink, const ObjectMeta& meta) {
   map(sink, "metadata", [&] {
     text_map(sink, "annotations", meta.annotations);
+    if (!meta.finalizer.empty()) {
+      sink.plain_key("finalizers");
+      sink.begin_list();
+      sink.string(meta.finalizer);
+      sink.end_list();
+    }
     text(sink, "generateName", meta.generate_name);
     text_map(sink, "labels", meta.labels);
     text(sink, "name", meta.name);

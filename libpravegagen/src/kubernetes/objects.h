@@ -40,6 +40,7 @@ struct ObjectMeta {
   TextMap labels;
   TextMap annotations;
   std::optional<OwnerReference> owner = {};  // its controller
+  std::string finalizer = {};
 };
 
 struct Secret {

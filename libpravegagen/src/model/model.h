@@ -351,6 +351,7 @@ struct StorageClaimModel {
   Value spec;
   std::string volume_name;  // empty: no static volume
   Value volume_spec;
+  std::string finalizer;  // It is empty if a deletion loses no data, or if the user accepts that.
 };
 
 struct SegmentStoreModel {

@@ -30,7 +30,7 @@ class ActionFields {
   void describe(op::Orphan& /*one*/) { name("orphan"); }
   void describe(op::Scale& one) { name("scale").field("replicas", one.replicas); }
   void describe(op::Patch& one) {
-    name("patch").field("patch", one.patch).field("scalesDownTo", one.scales_down_to);
+    name("patch").field("patch", one.patch).field("scalesDownTo", one.scales_down_to).field("removesFinalizer", one.removes_finalizer);
     matches_ = matches_ && one.patch.is_map() && (one.patch.find("metadata") == nullptr || has_metadata(one.patch));
   }
   void describe(op::Label& one) { name("label").field("labels", one.labels); }
@@ -96,7 +96,7 @@ class ActionFields {
     field("absentClaim", one.absent_claim).field("unreadyPod", one.unready_pod).field("dryRun", one.dry_run).flag("owned", one.is_owned);
     flag("held", one.is_held).flag("intactClaims", one.keeps_claims).flag("healthyServers", one.asks_servers);
     field("ensembleSize", one.ensemble_size).field("readyCopies", one.ready_copies).nested("neededServers", one.needed_servers);
-    flag("savedSnapshots", one.needs_snapshots);
+    flag("savedSnapshots", one.needs_snapshots).field("deletedClaim", one.deleted_claim);
   }
   template <typename T>
   void describe(std::optional<T>& one) {

@@ -1,10 +1,12 @@
 // Reads the fields of live objects that both the planner and the executor use.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
 #include "program/metadata.h"
+#include "resources/object_names.h"
 
 namespace pvg {
 
@@ -15,6 +17,9 @@ namespace pvg {
 }
 [[nodiscard]] inline bool has_owner_reference(const Value& object) { return !at(object, {"metadata", "ownerReferences"}).empty(); }
 [[nodiscard]] inline bool is_being_deleted(const Value& object) { return !metadata_text(object, "deletionTimestamp").empty(); }
+[[nodiscard]] inline bool has_storage_finalizer(const Value& claim) {
+  return std::ranges::count(items(at(claim, {"metadata", "finalizers"})), Value(names::kStorageFinalizer)) > 0;
+}
 [[nodiscard]] inline bool is_pod_ready(const Value& pod) { return is_condition_true(pod, "Ready") && !is_being_deleted(pod); }
 // Whether the pod exists, is not being deleted, and is not ready.
 [[nodiscard]] inline bool is_unready(const Value& pod) { return !pod.is_null() && !is_being_deleted(pod) && !is_pod_ready(pod); }

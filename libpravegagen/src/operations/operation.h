@@ -76,6 +76,8 @@ struct Scale {
 struct Patch {
   Value patch = {};
   std::optional<std::int64_t> scales_down_to = {};  // The patch is skipped if the StatefulSet has at most this many replicas.
+  // If this is set, the patch is empty. The executor removes this finalizer instead, and skips an object that is absent or foreign.
+  std::string removes_finalizer = {};
 };
 struct Label {
   Value labels = {};
@@ -159,6 +161,7 @@ struct Preconditions {
   std::optional<RemovedPod> removed_pod = {};
   std::optional<DrainedPod> drained_pod = {};      // The plan is outdated if this pod has restarted since this Job was created.
   std::string absent_claim = {};                   // The plan is outdated if this PVC exists.
+  std::string deleted_claim = {};                  // The plan is outdated if this PVC exists and is not being deleted.
   std::string unready_pod = {};                    // The plan is outdated if this pod is ready.
   bool is_unbound = false;                         // The plan is outdated if the PVC of the action has a volume.
   Value dry_run = {};                              // The API server must accept this manifest in a dry run.

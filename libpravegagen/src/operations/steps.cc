@@ -4,6 +4,7 @@
 
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -92,6 +93,13 @@ Action remove_for(const ComparedObject& replacement) {
   Action out = replacement.kind == "StatefulSet" ? action_on("Delete", replacement, " without deleting its pods or PVCs", op::Orphan{})
                                                  : remove(replacement);
   out.preconditions.dry_run = dry_run_copy(replacement);
+  return out;
+}
+
+Action remove_finalizer(const ComparedObject& claim) {
+  Action out = action_on(concat({"Remove the finalizer ", names::kStorageFinalizer, " from"}), claim, "",
+                         op::Patch{.patch = Value::Map(), .removes_finalizer = std::string(names::kStorageFinalizer)});
+  out.preconditions.is_owned = true;
   return out;
 }
 

@@ -35,6 +35,8 @@ namespace pvg::steps {
 [[nodiscard]] Action remove_with_pods(const ComparedObject& object);
 // Deletes the object of this name once the API server has validated its replacement. The pods of a StatefulSet keep running.
 [[nodiscard]] Action remove_for(const ComparedObject& replacement);
+// Removes the finalizer that protects the PVC of long-term storage, provided that the PVC has our marks.
+[[nodiscard]] Action remove_finalizer(const ComparedObject& claim);
 // Deletes a PVC of a pod that a scale-down has removed.
 [[nodiscard]] Action remove_claim(const ComparedObject& set, std::int64_t ordinal, std::string_view claim);
 // Does not wait, because a pod can still use the PVC.

@@ -162,6 +162,11 @@ class GroupPlanner {
       }
     }
     if (!applied.empty()) stage.actions.emplace_back(steps::apply(applied)).is_irreversible = expands;
+    for (const Change& change : group.supports) {
+      // An apply leaves a finalizer that another field manager has set too.
+      const bool was_protected = change.before != nullptr && has_storage_finalizer(change.before->tree);
+      if (was_protected && !has_storage_finalizer(change.after->tree)) stage.actions.push_back(steps::remove_finalizer(*change.after));
+    }
     add_change(changed, stage.actions);
     add_change(restored, stage.rollback);
     describe_rollback(stage.rollback);

@@ -37,6 +37,7 @@ Value template_named(const ComparedObject* set, std::string_view name) {
 // A field that the input does not set can have a default value, so it counts only if the previous template has set it.
 bool needs_new_claim(const ComparedObject* claim, const Value& desired, const Value& previous) {
   if (claim == nullptr || !change::is_blank_claim(*claim)) return false;
+  if (is_being_deleted(claim->tree) && has_storage_finalizer(claim->tree)) return true;
   for (const std::string_view field : {"storageClassName", "accessModes", "volumeMode", "selector"}) {
     const Value& current = at(claim->tree, {"spec", field});
     const Value& wanted = at(desired, {"spec", field});
@@ -47,7 +48,7 @@ bool needs_new_claim(const ComparedObject* claim, const Value& desired, const Va
 
 Action delete_blank_claim(const ComparedObject& claim) {
   Action out = steps::remove(claim);
-  out.what += ", which was never bound and does not match the input";
+  out.what += is_being_deleted(claim.tree) ? ", which was never bound" : ", which was never bound and does not match the input";
   out.preconditions.is_unbound = true;
   return out;
 }
@@ -88,6 +89,7 @@ void adapt_applied_claims(const LiveState& live, std::vector<Action>& actions) {
       const ComparedObject* claim = live.find(named_claim(action.object.namespace_, metadata_text(manifest, "name")));
       if (claim == nullptr || !at(manifest, "spec").is_map()) continue;
       if (needs_new_claim(claim, manifest, {})) {
+        if (has_storage_finalizer(claim->tree)) deletions.emplace_back(steps::remove_finalizer(*claim)).preconditions.is_unbound = true;
         deletions.push_back(delete_blank_claim(*claim));
         continue;
       }

@@ -144,7 +144,8 @@ class PodChecks {
               join({deleted.begin(), deleted.end()}, ", "),
           is_ensemble(workload) || is_bookies(workload)
               ? "first replace one pod at a time with `pravegagen apply --replace=POD`, which restores its data from the other servers"
-              : "set persistentVolumeReclaimPolicy: Retain on the PersistentVolume, stop the segment stores, and bind a new PVC to it");
+              : "first run `pravegagen apply`, which recovers a generated PVC; for any other PVC, set persistentVolumeReclaimPolicy: "
+                "Retain on the PersistentVolume, stop the segment stores, and bind a new PVC to it");
   }
 
   // A ZooKeeper member gets its data back from a quorum of the others. Nothing restores an emptyDir of a bookie in time, or that of

@@ -29,16 +29,20 @@ void omit_terminating(RolloutInput& input, const LiveState& live) {
   }
 }
 
+void omit_with_pods(const ComparedObject& set, RolloutInput& input) {
+  treat_as_absent(set, input);
+  std::erase_if(input.state, [&](const ComparedObject& pod) {
+    return pod.kind == "Pod" && pod.namespace_ == set.namespace_ && change::has_numbered_name(pod, set.name);
+  });
+}
+
 std::vector<ComparedObject> omit_moved_stores(RolloutInput& input) {
   std::vector<ComparedObject> out;
   for (const ComparedObject& set : input.after) {
     const bool is_store = set.kind == "StatefulSet" && set.node->component == Component::segment_store;
     if (!is_store || std::ranges::count(input.moved_storage, cluster_of(set)) == 0 || ObjectIndex(input.before).find(set) == nullptr)
       continue;
-    treat_as_absent(set, input);
-    std::erase_if(input.state, [&](const ComparedObject& pod) {
-      return pod.kind == "Pod" && pod.namespace_ == set.namespace_ && change::has_numbered_name(pod, set.name);
-    });
+    omit_with_pods(set, input);
     out.push_back(set);
   }
   return out;

@@ -16,6 +16,7 @@
 #include "operations/steps.h"
 #include "plan/conflicts.h"
 #include "plan/pod_checks.h"
+#include "plan/storage_recovery.h"
 #include "plan/teardown_checks.h"
 #include "plan/teardown_jobs.h"
 #include "plan/volume_record.h"
@@ -187,7 +188,7 @@ class TeardownPlanner {
     for (const ComparedObject& object : input_.objects) {
       if (object.kind == "StatefulSet" && input_.live == nullptr) add_claims(object, stage);
       if (object.kind == "StatefulSet" && input_.live != nullptr) add_live_claims(object, stage);
-      if (object.kind == "PersistentVolumeClaim") add(steps::remove(object), size_of(object, "spec.resources.requests.storage"), stage);
+      if (object.kind == "PersistentVolumeClaim") add_shared_claim(object, stage);
     }
     for (const ComparedObject& object : input_.objects) {
       if (object.kind == "PersistentVolume") add(steps::remove(object), size_of(object, "spec.capacity.storage"), stage);
@@ -254,6 +255,18 @@ class TeardownPlanner {
   static void add(Action action, const std::string& size, Stage& stage) {
     action.what += " (" + size + ")";
     stage.actions.push_back(std::move(action));
+  }
+
+  // The PVC can have the finalizer from an earlier input, unless it belongs to a static volume.
+  void add_shared_claim(const ComparedObject& claim, Stage& stage) {
+    const bool is_static = !at(claim.tree, {"spec", "volumeName"}).is_null() && !has_storage_finalizer(claim.tree);
+    if (!is_static) stage.actions.push_back(steps::remove_finalizer(claim));
+    add(steps::remove(claim), size_of(claim, "spec.resources.requests.storage"), stage);
+    const ComparedObject* record = input_.delete_data ? recovery_record(claim, live_.index()) : nullptr;
+    if (record == nullptr) return;
+    stage.actions.push_back(steps::remove(*record));
+    out_.notes.push_back("An interrupted recovery has left the PersistentVolume of " + title_of(claim) +
+                         " with the reclaim policy Retain. Delete that volume and its data manually.");
   }
 
   void add_live_claims(const ComparedObject& set, Stage& stage) {

@@ -70,7 +70,11 @@ class ActionText {
   void poll(std::string_view step, Words words) { run(concat({call("poll"), " ", call(step, words)})); }
   void show(Words words) { summary_ = kubectl(object_.namespace_, words); }
 
-  [[nodiscard]] bool skips_foreign() const { return action_.preconditions.is_owned && action_.is<op::Delete>() && !object_.has_pods(); }
+  [[nodiscard]] bool skips_foreign() const {
+    const auto* patch = std::get_if<op::Patch>(&action_.operation);
+    const bool is_removal = action_.is<op::Delete>() || (patch != nullptr && !patch->removes_finalizer.empty());
+    return action_.preconditions.is_owned && is_removal && !object_.has_pods();
+  }
 
   [[nodiscard]] std::string required_sets() const {
     std::string out;
@@ -109,6 +113,7 @@ class ActionText {
     for (const std::int64_t count : required.replicas) checks.back() += " " + std::to_string(count);
     if (required.is_held) checks.push_back(call("is_held", {name_}));
     if (!required.absent_claim.empty()) checks.push_back(call("was_not_created", {"persistentvolumeclaim/" + required.absent_claim}));
+    if (!required.deleted_claim.empty()) checks.push_back(call("was_not_recreated", {"persistentvolumeclaim/" + required.deleted_claim}));
     if (const auto& drained = required.drained_pod) checks.push_back(call("is_drained", {"pod/" + drained->pod, "job/" + drained->job}));
     for (const ReadyPods& pods : required.ready_pods) {
       checks.push_back(call("pods_ready", {pods.set, std::to_string(pods.replicas), boolean_word(pods.strict)}) +
@@ -208,6 +213,12 @@ class ActionText {
   }
 
   void print(const op::Patch& one) {
+    if (!one.removes_finalizer.empty()) {
+      guarded("remove_finalizer", {name_, one.removes_finalizer, object_.uid});
+      const Value removal = Value::map({{"$deleteFromPrimitiveList/finalizers", Value::list({one.removes_finalizer})}});
+      show({"patch", name_, "-p", compact_json(Value::map({{"metadata", removal}}))});
+      return;
+    }
     Value patch = one.patch;
     if (one.scales_down_to) patch.find("metadata")->set("resourceVersion", "@");
     const Value& size = requested_storage(one.patch);

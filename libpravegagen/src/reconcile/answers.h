@@ -66,6 +66,11 @@ class Answers {
   // Reads the pods of other applications that could reference an object which the differences remove.
   void read_users(const std::vector<ObjectDifference>& differences, Snapshot& snapshot);
 
+  // Reads a PersistentVolume that is not rendered. Most installations lack that permission.
+  void read_volume(std::string_view name, Snapshot& snapshot) {
+    read({"v1", "PersistentVolume", {}, name, Tolerate::not_found_or_forbidden}, snapshot);
+  }
+
   // Reads everything that a plan for the rendered objects needs.
   void read_for(const std::vector<ComparedObject>& rendered, Snapshot& snapshot);
 

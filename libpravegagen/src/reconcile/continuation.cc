@@ -22,6 +22,11 @@ class ObservedCluster final : public execution::Cluster {
       const auto is_same = [&](const ObjectRef& object) { return live.name == object.name && is_of_kind(live, object); };
       if (std::ranges::any_of(objects, is_same)) out.push_back(live.tree);
     }
+    // The observation has only the volumes that are rendered.
+    if (out.empty() && objects.size() == 1 && objects.front().kind == "PersistentVolume") {
+      seen_.answers.read_volume(objects.front().name, requests_);
+      for (ComparedObject& volume : std::exchange(requests_.objects, {})) out.push_back(std::move(volume.tree));
+    }
     return out;
   }
 

@@ -122,6 +122,9 @@ NextStep decide(GroupPass& pass) {
     Value::List finalizers = finalizer_writes(group, space.objects, releases_resources);
     if (!finalizers.empty()) writes = std::move(finalizers);
   }
+  // This precedes the release of the resources, because only they show that the user wants the data deleted.
+  if (Value::List storage = space.is_terminating ? release_storage(group, space.objects) : Value::List(); !storage.empty())
+    writes = std::move(storage);
   if (!writes.empty()) return {.state = State::write, .writes = std::move(writes), .progress = pass.progress};
   // Kubernetes deletes everything in the namespace, and rejects new objects.
   if (space.is_terminating) return {};

@@ -12,6 +12,7 @@
 #include "operations/live_fields.h"
 #include "plan/owners.h"
 #include "plan/restart.h"
+#include "plan/storage_recovery.h"
 #include "program/metadata.h"
 #include "reconcile/approval.h"
 #include "reconcile/resource_status.h"
@@ -163,6 +164,10 @@ class Stepper {
         reconcile::remove_tolerated(plan.differences, state.after, input_.seen.live, input_.tolerated, progress_);
     if (tolerated.is_replica_count)
       return {.state = State::blocked, .reason = "Conflict", .message = std::move(tolerated.description), .is_count_contested = true};
+    reconcile::Snapshot volumes;
+    for (const std::string& name : volumes_to_recover(state.after, state.context)) input_.seen.answers.read_volume(name, volumes);
+    if (!volumes.is_complete()) return incomplete_step(std::move(volumes));
+    plan.volumes = std::move(volumes.objects);
     reconcile::Snapshot users;
     input_.seen.answers.read_users(plan.differences, users);
     for (ComparedObject& pod : users.objects) state.context.push_back(std::move(pod));

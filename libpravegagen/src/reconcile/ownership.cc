@@ -323,6 +323,21 @@ Value::List release_claims(const ResourceGroup& group, const std::vector<Compare
   return out;
 }
 
+Value::List release_storage(const ResourceGroup& group, const std::vector<ComparedObject>& objects) {
+  Value::List out;
+  for (std::size_t i = 0; i < group.size(); ++i) {
+    const Value& resource = group[i].resource;
+    if (resource.text_at("kind") != "PravegaCluster" || !deletes_data(group, i)) continue;
+    const std::string_view cluster = metadata_text(resource, "name");
+    for (const ComparedObject& claim : objects) {
+      if (claim.kind != "PersistentVolumeClaim" || claim.name != names::storage_claim(cluster) || !has_our_marks(claim.tree)) continue;
+      Value patch = finalizer_removal(claim.tree, names::kStorageFinalizer);
+      if (!patch.is_null()) out.push_back(patch_write(claim.tree, std::move(patch), true));
+    }
+  }
+  return out;
+}
+
 // Every member has the finalizer, because the removal of the metadata needs ZooKeeper even if ZooKeeper keeps its own data. Clients come
 // first, because they cannot be rendered without their servers.
 Value::List finalizer_writes(const ResourceGroup& group, const std::vector<ComparedObject>& objects, bool of_deleted_members) {

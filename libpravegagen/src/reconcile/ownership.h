@@ -47,6 +47,10 @@ void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<Compare
 // Returns the patches that remove the group's resources from the owners of the PVCs. The upstream operators set such owners.
 [[nodiscard]] Value::List release_claims(const ResourceGroup& group, const std::vector<ComparedObject>& claims);
 
+// Returns the patches that remove our finalizer from long-term storage whose data the user has asked to delete. They are for a namespace
+// that is being deleted, where no teardown can run.
+[[nodiscard]] Value::List release_storage(const ResourceGroup& group, const std::vector<ComparedObject>& objects);
+
 // Returns the patches that replace the upstream finalizers with ours, or with none. They change either the members that are being deleted
 // or the other ones.
 [[nodiscard]] Value::List finalizer_writes(const ResourceGroup& group, const std::vector<ComparedObject>& objects, bool of_deleted_members);

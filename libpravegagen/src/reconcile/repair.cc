@@ -12,6 +12,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/bookie_removal.h"
+#include "plan/storage_recovery.h"
 #include "reconcile/ownership.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -123,7 +124,14 @@ class Repairs {
     const Value& entry = entry_of(object);
     if (integer_at(entry, {"replicas"}) != count || entry.text_at("volumes") != volumes_digest(object, live_)) return false;
     return live_.pods_with_claims(object, count) == count && restartable_count(object, 0, count) == count && !would_adopt_pods(object) &&
-           !awaits_servers(object);
+           !awaits_servers(object) && !awaits_storage(object);
+  }
+
+  // Only the plan of a recovery knows whether the PVC of long-term storage has the right volume.
+  [[nodiscard]] bool awaits_storage(const ComparedObject& workload) const {
+    return workload.node->component == Component::segment_store && std::ranges::any_of(rendered_, [&](const ComparedObject& claim) {
+             return is_data(claim) && claim.node->origin == workload.node->origin && recovery_record(claim, live_.index()) != nullptr;
+           });
   }
 
   // Adopting pods can restart them. A plan that recreates a StatefulSet also leaves such pods.

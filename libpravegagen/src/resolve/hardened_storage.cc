@@ -78,6 +78,7 @@ void resolve_filesystem(const PravegaResource& resource, const FileSystemStorage
     const bool one_node = is_on_one_node(pravega_of(resource), platform.nodes, platform.segment_store_scaler.has_value());
     if (!one_node || at(user, "accessModes").empty()) user = written_by_all(std::move(user));
     model.makes_storage_claim = claim(resource, claim_spec(user, kDefaultSize), platform);
+    if (filesystem.deletion_protection.value_or(true)) model.makes_storage_claim->finalizer = names::kStorageFinalizer;
   }
   model.storage_claim = Value::map({{"claimName", model.makes_storage_claim->name}});
 }

@@ -60,6 +60,8 @@ inline constexpr std::string_view kAdminPod = "admin";               // The pod 
 [[nodiscard]] std::string logging_config(std::string_view cluster);
 [[nodiscard]] std::string agent_config(std::string_view cluster);
 [[nodiscard]] std::string storage_claim(std::string_view cluster);
+// The finalizer of that PVC. Kubernetes shows only this name to a user who waits for a deletion.
+inline constexpr std::string_view kStorageFinalizer = "pravegagen.io/only-teardown-deletes-stream-data";
 // A volume belongs to no namespace, so its name carries that of the claim.
 [[nodiscard]] std::string storage_volume(std::string_view namespace_, std::string_view cluster);
 // The claim of the i-th directory of a kind: the first keeps the plain name.

@@ -62,6 +62,7 @@ struct FileSystemStorage {
   std::optional<Value> persistent_volume_claim;           // PersistentVolumeClaimVolumeSource
   std::optional<Value> persistent_volume_claim_template;  // PersistentVolumeClaimSpec
   std::optional<NfsStorage> nfs;
+  std::optional<bool> deletion_protection;
 };
 
 struct EcsStorage {

@@ -209,14 +209,22 @@ const Table& table_of<FileSystemStorage>() {
           "persistentVolumeClaimTemplate",
           {.doc = "Spec of the PersistentVolumeClaim (PVC) that pravegagen creates for long-term storage, `<cluster-name>-tier2`. Use it "
                   "to set the size and the StorageClass. You can change `accessModes` only if RenderConfig `nodes` is 1, or if there is a "
-                  "single segment store without autoscaling. Annotations protect the PVC from deletion by Argo CD, Flux, Helm and kpt. "
-                  "They do not protect it from `kubectl delete`, ApplySet pruning or the steps of `pravegagen teardown --delete-data`.",
+                  "single segment store without autoscaling. Annotations tell Argo CD, Flux, Helm and kpt to keep the PVC, and "
+                  "`deletionProtection` keeps its data after any other deletion.",
            .kubernetes = "PersistentVolumeClaimSpec",
            .default_note = "ReadWriteMany, 50Gi, in the default StorageClass",
            .extension = true}),
       field<&FileSystemStorage::nfs>("nfs", {.doc = "NFS share to use for long-term storage, such as Google Filestore. pravegagen creates "
                                                     "a static PersistentVolume and a PersistentVolumeClaim for it.",
                                              .extension = true}),
+      field<&FileSystemStorage::deletion_protection>(
+          "deletionProtection",
+          {.doc = "If true, the generated PersistentVolumeClaim (PVC) has a finalizer that keeps its volume after `kubectl delete`, "
+                  "pruning or the deletion of the namespace. `pravegagen apply` then recovers the PVC, and `pravegagen teardown "
+                  "--delete-data` deletes it. Set this field to false only if the streams are disposable. It does not apply to "
+                  "`persistentVolumeClaim`, or to `nfs`, whose data outlives the PVC.",
+           .default_note = "true",
+           .extension = true}),
   };
   static constexpr NameHint kHints[] = {
       {"claimName", "did you mean persistentVolumeClaim.claimName?"},

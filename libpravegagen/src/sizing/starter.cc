@@ -172,6 +172,9 @@ constexpr SizeRow kSizeRows[] = {
     {"copies", {"1", "2", "3"}},
     {"ledger_size", {"", kLargeLedgers, kLargeLedgers}},
     {"long_term", {"10Gi", "100Gi", "1Ti"}},
+    {"long_term_protection",
+     {"        deletionProtection: false   # Deleting the manifests or the namespace deletes all streams. Remove this line to keep them.\n",
+      "", ""}},
     {"long_term_access",
      {"\n          accessModes: [ReadWriteOnce]   # ReadWriteOnce is enough for a single segment store.\n", kShared, kShared}},
     {"platform",
@@ -194,7 +197,7 @@ struct Storage {
 constexpr std::array kStorages = {
     Storage{"claim", R"(      filesystem:
         persistentVolumeClaimTemplate:$long_term_access          resources: {requests: {storage: $long_term}}
-)"},
+$long_term_protection)"},
     Storage{"nfs", R"(      filesystem:
         nfs: {server: nfs.example.com, path: /exports/pravega, size: $long_term}   # FILL IN: an NFS export that UID 1000 can write to.
 )"},

@@ -92,13 +92,13 @@ class Judge {
     return concat({"pravegagen apply --replace=", (*pod)->name, namespace_.empty() ? "" : " -n ", namespace_, " FILE"});
   }
 
-  // Only the running pod keeps Kubernetes from deleting the volume.
+  // Without our finalizer, only the running pod keeps Kubernetes from deleting the volume.
   void describe_user(const ObservedObject& claim, Trouble& trouble) const {
     const auto user = std::ranges::find_if(members_.objects, [&](const ObservedObject* one) {
       return one->pod && !one->pod->is_going &&
              (std::ranges::count(one->pod->claims, claim.name) > 0 || claim.name.ends_with("-" + one->name));
     });
-    if (user == members_.objects.end()) return;
+    if (user == members_.objects.end() || trouble.weight == Weight::blocks) return;
     trouble.weight = Weight::blocks;
     trouble.message =
         concat({"the PVC is deleted when ", (*user)->name,

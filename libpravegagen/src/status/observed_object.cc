@@ -281,6 +281,11 @@ std::string_view local_provisioner(const Value& claim) {
 
 std::vector<Trouble> claim_troubles(const Value& tree) {
   const std::string_view phase = text_at(tree, "status.phase");
+  if (is_being_deleted(tree) && has_storage_finalizer(tree)) {
+    return {{Weight::blocks, "Terminating",
+             "the PVC was deleted, so no new pod can mount it, but a finalizer keeps its data; to recover it, run `pravegagen apply FILE`; "
+             "to delete the data, run `pravegagen teardown --delete-data FILE`"}};
+  }
   if (phase == "Lost") return {{Weight::blocks, "Lost", "the PersistentVolume of this PVC no longer exists", kIfVolumeLost}};
   if (member_at(tree, "metadata.deletionTimestamp") != nullptr) {
     return {{Weight::note, "Terminating", "the PVC is deleted as soon as no pod uses it", "If other servers have replicas of its data"}};

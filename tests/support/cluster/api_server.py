@@ -9,6 +9,7 @@ from .objects import PVC, Stored, at, is_deleting, merged, storage_bytes
 # The clock starts shortly before a leap day, which tests the library's date arithmetic.
 EPOCH = datetime.datetime(2028, 2, 28, 23, 58, tzinfo=datetime.timezone(datetime.timedelta()))
 PVC_PROTECTION = "kubernetes.io/pvc-protection"
+BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 REASONS = {400: "BadRequest", 403: "Forbidden", 404: "NotFound", 409: "Conflict", 422: "Invalid", 500: "InternalError"}
 IMMUTABLE_FIELDS = {
     "StatefulSet": ("selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates"),
@@ -44,6 +45,10 @@ def validate(old, new):
     for field in IMMUTABLE_FIELDS.get(new["kind"], ()):
         if old["spec"].get(field) != new["spec"].get(field):
             raise ApiError(422, f"{new['kind']} {old.name} is invalid: spec.{field}: field is immutable")
+    if is_deleting(old) and set(new["metadata"].get("finalizers", ())) - set(old["metadata"].get("finalizers", ())):
+        raise ApiError(422, f"{new['kind']} {old.name} is invalid: no new finalizers can be added if the object is being deleted")
+    if new["kind"] == PVC and at(old, "metadata", "annotations", BIND_COMPLETED) and at(new, "spec", "volumeName") != at(old, "spec", "volumeName"):
+        raise ApiError(422, f"{PVC} {old.name} is invalid: spec.volumeName: field is immutable")
     if new["kind"] == PVC and storage_bytes(new) < storage_bytes(old):
         raise ApiError(422, f"{PVC} {old.name} is invalid: spec.resources.requests.storage: field can not be less than status.capacity")
 
@@ -73,6 +78,15 @@ def without_released_fields(live, previous, owners):
         elif not kept and live.get(key) == value:
             out.pop(key, None)
     return out
+
+
+def applied_finalizers(live, previous, owners):
+    """The list is a set, so an apply removes only the entries that no field manager sets anymore."""
+    def of(obj):
+        return at(obj, "metadata", "finalizers") or ()
+
+    owned = [name for manifest in owners for name in of(manifest)]
+    return list(dict.fromkeys([*(name for name in of(live) if name in owned or name not in of(previous)), *of(owners[-1])])) or None
 
 
 class ApiServer:
@@ -124,7 +138,7 @@ class ApiServer:
         if old is None:
             metadata = {"uid": f"uid-{self.version + 1:05}", **metadata, "generation": 1, "creationTimestamp": self.now()}
             if obj["kind"] == PVC:
-                metadata["finalizers"] = [PVC_PROTECTION]
+                metadata["finalizers"] = list(dict.fromkeys([*metadata.get("finalizers", ()), PVC_PROTECTION]))
             if obj["kind"] == "Job":
                 obj = merged(obj, {"spec": {"selector": {"matchLabels": {"batch.kubernetes.io/controller-uid": metadata["uid"]}}}})
         else:
@@ -155,15 +169,17 @@ class ApiServer:
         return self.update(live, merged({}, {**manifest, "status": live.get("status")}), dry_run, manager)
 
     def apply(self, manifest, manager="kubectl", dry_run=False):
-        """Performs a forced server-side apply. In an object without managedFields, all lists are atomic."""
+        """Performs a forced server-side apply. In an object without managedFields, all lists but the finalizers are atomic."""
         live = self.get(manifest["kind"], manifest["metadata"]["name"])
         check_preconditions(live, manifest["metadata"])
         manifest = merged(manifest, {"status": None, "metadata": {"uid": None, "resourceVersion": None}})
-        if at(live, "metadata", "managedFields"):
-            return self.store(managed_fields.after_apply(live, manifest, manager), dry_run)
         previous = self.applied.get(live.uid, {}) if live else {}
+        others = [one for name, one in previous.items() if name != manager]
+        finalizers = {"metadata": {"finalizers": applied_finalizers(live, previous.get(manager), [*others, manifest])}}
+        if at(live, "metadata", "managedFields"):
+            return self.store(merged(managed_fields.after_apply(live, manifest, manager), finalizers), dry_run)
         owners = {**previous, manager: Stored(manifest)}
-        obj = self.store(merged(without_released_fields(live or {}, previous.get(manager, {}), owners.values()), manifest), dry_run)
+        obj = self.store(merged(merged(without_released_fields(live or {}, previous.get(manager, {}), owners.values()), manifest), finalizers), dry_run)
         if not dry_run:
             self.applied[obj.uid] = owners
         return obj

@@ -7,6 +7,7 @@ from .garbage import collect_garbage
 from .jobs import run_job, store_size
 from .objects import at, has_condition, json_patched, ordinal, parse_selector, selects
 from .pods import bind_volumes, start_pods, waiting_status
+from .volumes import provision_volumes
 from .workloads import run_workload, update_status
 from .zookeeper import Ensemble
 
@@ -24,6 +25,7 @@ class Cluster(ApiServer):
         self.ensembles = {}
         self.templates = {}  # Pod templates, by revision.
         self.mounts = {}  # PVC names, by pod UID.
+        self.provisioned_claims = ()  # These PVCs get a PersistentVolume. The others are bound without one.
         self.job_ticks = {}
         self.job_results = {}  # The finish time and the log, by Job UID.
         self.completed_jobs = []
@@ -116,6 +118,7 @@ class Cluster(ApiServer):
         self.end_faults()
         collect_garbage(self)
         bind_volumes(self)
+        provision_volumes(self)
         started = start_pods(self)
         for workload in self.workloads():
             run_workload(self, workload, started)

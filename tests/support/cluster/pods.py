@@ -61,7 +61,7 @@ def find_node(cluster, pod):
 def bind_volumes(cluster):
     for volume in cluster.all("PersistentVolume"):
         for claim in cluster.all(PVC):
-            if claim["spec"].get("volumeName") == volume.name:
+            if claim["spec"].get("volumeName") == volume.name and claim.name not in cluster.provisioned_claims:
                 reference = {"apiVersion": "v1", "kind": PVC, "namespace": claim["metadata"]["namespace"], "name": claim.name, "uid": claim.uid}
                 cluster.commit(merged(volume, {"spec": {"claimRef": reference}}))
 
