@@ -183,6 +183,11 @@ class NextTest(StorageCase):
             self.finish(patch)
             self.assertEqual((self.finalizers(), self.cluster.uids("Pod")), (expected, pods))
 
+    def test_claim_of_an_earlier_release_gets_the_finalizer(self) -> None:
+        self.cluster.patch(PVC, CLAIM, {"metadata": {"finalizers": [PVC_PROTECTION]}})
+        self.finish({})
+        self.assertEqual((self.finalizers(), self.world.writes), ({FINALIZER}, [f"apply {PVC}/{CLAIM}"]))
+
     def test_teardown_deletes_the_volume(self) -> None:
         self.delete_claim()
         self.assertEqual(self.driver.tear_down(self.prepare({}), True).state, "done", format_trace(self.world))
