@@ -30,7 +30,7 @@ DETECTORS = {
     "owned": f"{SERVER_CHECKS}.test_later_stage_does_not_take_a_foreign_object",
     "held": f"{SERVER_CHECKS}.test_rollout_stays_checked_after_a_sync_of_the_old_manifests",
     "unbound": "test_retained_volumes.NextTest.test_claim_that_is_bound_after_planning_is_kept",
-    "deletedClaim": "test_kept_storage.NextTest.test_recreated_claim_stays_bound",
+    "deletedClaim": "test_storage_recovery.NextTest.test_recreated_claim_stays_bound",
     "savedSnapshots": "test_snapshots.NextTest.test_update_waits_even_with_missing_pods",
     "wait rolledOut": f"{SERVER_CHECKS}.test_installation_waits_for_zookeeper",
     "wait Ready": f"{SERVER_CHECKS}.test_recovery_waits_for_the_new_bookie",

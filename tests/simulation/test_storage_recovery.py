@@ -53,8 +53,8 @@ class StorageCase(VolumeCase):
         self.assertEqual(self.finalizers(), {FINALIZER})
 
     def object_writes(self) -> list[str]:
-        """Omits the finalizers and annotations of the custom resources."""
-        return [line for line in self.world.writes if "Cluster/" not in line]
+        """Omits the writes to the custom resources and to the records on PVCs, which the operator performs in any state."""
+        return [line for line in self.world.writes if "Cluster/" not in line and "+pravegagen.io/record" not in line]
 
     def assert_rejected(self, text: str) -> None:
         outcome = self.driver.run(self.prepare({}))
