@@ -126,6 +126,8 @@
     withLongtermStorageFilesystemNfsPath(value):: { spec+: { pravega+: { longtermStorage+: { filesystem+: { nfs+: { path: value } } } } } },
     // Capacity declared on the generated PersistentVolume and PersistentVolumeClaim.
     withLongtermStorageFilesystemNfsSize(value):: { spec+: { pravega+: { longtermStorage+: { filesystem+: { nfs+: { size: value } } } } } },
+    // If true, the generated PersistentVolumeClaim (PVC) has a finalizer that keeps its volume after `kubectl delete`, pruning or the deletion of the namespace.
+    withLongtermStorageFilesystemDeletionProtection(value):: { spec+: { pravega+: { longtermStorage+: { filesystem+: { deletionProtection: value } } } } },
     // Stores long-term data in a Dell EMC ECS object store.
     withLongtermStorageEcs(value):: { spec+: { pravega+: { longtermStorage+: { ecs: value } } } },
     withLongtermStorageEcsMixin(value):: { spec+: { pravega+: { longtermStorage+: { ecs+: value } } } },

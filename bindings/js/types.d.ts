@@ -501,6 +501,8 @@ export interface Action {
   timeoutSeconds?: number;
   /** For patch. Skip the patch if the StatefulSet has at most this many replicas. Otherwise, add its resourceVersion to the patch. */
   scalesDownTo?: number;
+  /** For patch, whose patch is then empty. Remove this entry from metadata.finalizers of the object, with its resourceVersion as a precondition. Skip an object that is absent, that has another UID, or that does not meet the precondition owned. */
+  removesFinalizer?: string;
   /** For apply and change, a ConfigMap as NAMESPACE/NAME. Copy its meta.helm.sh annotations to the manifests. */
   helmReleaseFrom?: string;
   /** If true, reverting the input does not undo this action. */
@@ -525,6 +527,8 @@ export interface Preconditions {
   absentClaim?: string;
   /** Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop. */
   owned?: boolean;
+  /** Stop if the PVC with this name exists and is not being deleted. */
+  deletedClaim?: string;
   /** Stop if the PVC of the action has spec.volumeName, because it can then contain data. */
   unbound?: boolean;
   /** Stop unless the StatefulSet of the action has the update strategy OnDelete. */

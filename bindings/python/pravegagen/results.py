@@ -413,6 +413,7 @@ class Action(Record):
     strict: Optional[bool]  #: For the condition noneMissing. If true, its exceptions do not apply: every pod must exist and be ready.
     timeoutSeconds: Optional[int]  #: For the condition Complete, the longest time for which the Job may run.
     scalesDownTo: Optional[int]  #: For patch. Skip the patch if the StatefulSet has at most this many replicas. Otherwise, add its resourceVersion to the patch.
+    removesFinalizer: Optional[str]  #: For patch, whose patch is then empty. Remove this entry from metadata.finalizers of the object, with its resourceVersion as a precondition. Skip an object that is absent, that has another UID, or that does not meet the precondition owned.
     helmReleaseFrom: Optional[str]  #: For apply and change, a ConfigMap as NAMESPACE/NAME. Copy its meta.helm.sh annotations to the manifests.
     irreversible: Optional[bool]  #: If true, reverting the input does not undo this action.
     preconditions: Optional[Preconditions]  #: Conditions to read directly before each write of the action, and during its wait. Names refer to the namespace of the action.
@@ -428,6 +429,7 @@ class Preconditions(Record):
     drainedPod: Optional[DrainedPod]  #: Stop if the pod was created, or became ready, after the Job was created. A restart makes a bookie writable again.
     absentClaim: Optional[str]  #: Stop if the PVC with this name exists, because another program has then scaled the StatefulSet up.
     owned: Optional[bool]  #: Do not write to an existing object that lacks the marks of pravegagen (ownership.md), unless its manifest lacks them too. Skip the deletion of an object without pods, and otherwise stop.
+    deletedClaim: Optional[str]  #: Stop if the PVC with this name exists and is not being deleted.
     unbound: Optional[bool]  #: Stop if the PVC of the action has spec.volumeName, because it can then contain data.
     held: Optional[bool]  #: Stop unless the StatefulSet of the action has the update strategy OnDelete.
     intactClaims: Optional[bool]  #: Stop instead of stopping a pod that has a bound PVC with a deletionTimestamp. For a workload, this applies to all its pods.

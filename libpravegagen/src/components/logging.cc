@@ -1,5 +1,6 @@
 #include "components/components.h"
 #include "components/pod.h"
+#include "model/server_jar.h"
 
 namespace pvg {
 
@@ -8,8 +9,9 @@ void add_logging(const ConfigModel& logging, const WorkloadModel& workload, Grap
 }
 
 void add_agent(const ConfigModel& agent, const WorkloadModel& workload, Graph& graph) {
-  graph.add(Component::pravega, Role::agent, workload.origin,
-            kube::ConfigMap{build::metadata(agent.name, workload, agent.labels), {}, agent.data});
+  kube::ConfigMap config = build::config_map(agent, workload);
+  config.binary_data.set(server_jar::kFile, std::string(server_jar::kBase64));
+  graph.add(Component::pravega, Role::agent, workload.origin, std::move(config));
 }
 
 void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workload, Graph& graph) {

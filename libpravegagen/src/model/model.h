@@ -387,7 +387,7 @@ struct SegmentStoreModel {
 
 struct PravegaModel {
   std::optional<ConfigModel> logging;         // shared by both servers
-  std::optional<ConfigModel> agent;           // The values are in Base64.
+  std::optional<ConfigModel> agent;           // The build adds the JAR to this ConfigMap.
   std::optional<ConfigModel> inline_secrets;  // what the user wrote into options and must not stay there
   ControllerModel controller;
   SegmentStoreModel segment_store;

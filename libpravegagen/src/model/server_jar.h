@@ -10,7 +10,8 @@ inline constexpr std::string_view kDirectory = "/etc/pravega-agent";
 inline constexpr std::string_view kFile = "pravegagen.jar";
 inline constexpr std::string_view kPath = "/etc/pravega-agent/pravegagen.jar";
 
-// The pod template, and not the ConfigMap, adds the agent to JAVA_OPTS. A pod of an earlier template, which lacks the JAR, can then restart.
+// The pod template, and not the ConfigMap, adds the agent to JAVA_OPTS. A pod of an earlier template, which lacks the JAR, can then
+// restart.
 inline constexpr std::string_view kJavaOptions = "$(JAVA_OPTS) -javaagent:/etc/pravega-agent/pravegagen.jar";
 inline constexpr std::string_view kAgentOption = kJavaOptions.substr(kJavaOptions.find(' '));
 

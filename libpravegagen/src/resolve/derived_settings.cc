@@ -109,14 +109,14 @@ struct OfferedProperties {
   }
 };
 
-// Returns the value of TIER2_STORAGE, if the user sets that variable. A later source takes precedence, as in the pod.
-std::string_view storage_variable(const LongTermStorage& storage, const PravegaLinks& links, const WorkloadModel& workload) {
-  constexpr std::string_view kName = "TIER2_STORAGE";
-  std::string_view out = option(value_or_empty(value_or_empty(storage.custom).env), kName).value_or("");
-  if (links.variables != nullptr) out = option(links.variables->data, kName).value_or(out);
+// Returns the value of a segment store's variable, if the user sets it. A later source takes precedence, as in the pod.
+std::string_view own_variable(std::string_view name, const LongTermStorage& storage, const PravegaLinks& links,
+                              const WorkloadModel& workload) {
+  std::string_view out = option(value_or_empty(value_or_empty(storage.custom).env), name).value_or("");
+  if (links.variables != nullptr) out = option(links.variables->data, name).value_or(out);
   const auto read = [&](const Value& variables) {
     for (const Value& one : items(variables)) {
-      if (one.text_at("name") == kName) out = one.text_at("value");
+      if (one.text_at("name") == name) out = one.text_at("value");
     }
   };
   read(workload.pass_through.extra_env);
@@ -126,18 +126,21 @@ std::string_view storage_variable(const LongTermStorage& storage, const PravegaL
   return out;
 }
 
-// These settings are harmless for every type of storage, so a type counts even if another source overrides it.
 void add_storage_settings(const LongTermStorage& storage, const PravegaLinks& links, std::int64_t heap, const OfferedProperties& offered) {
   namespace limits = storage_limits;
-  const std::string_view variable = storage_variable(storage, links, offered.workload);
+  const std::string_view variable = own_variable("TIER2_STORAGE", storage, links, offered.workload);
+  // The entry point turns TIER2_STORAGE into an option. Only the earlier name of that option and these two variables override it.
+  const bool has_type_variable = !storage.custom || !variable.empty();
+  const std::string last_options = concat({own_variable("PRAVEGA_SEGMENTSTORE_OPTS", storage, links, offered.workload), " ",
+                                           own_variable("_JAVA_OPTIONS", storage, links, offered.workload)});
   const bool appends = !offered.has_value(limits::kAppends, "false");
   for (const auto& [type, has_field] : {std::pair{"S3", storage.s3.has_value()},
                                         {"EXTENDEDS3", storage.ecs.has_value()},
                                         {"AZURE", storage.azure.has_value()},
                                         {"GCP", storage.gcp.has_value()}}) {
-    if (!has_field && variable != type && !offered.has_value(limits::kType, type) &&
-        !offered.has_value("pravegaservice.storageImplementation", type))
-      continue;
+    const bool is_in_option = has_type_variable ? last_options.find(concat({limits::kType, "=", type})) != std::string::npos
+                                                : offered.has_value(limits::kType, type);
+    if (!has_field && variable != type && !is_in_option && !offered.has_value("pravegaservice.storageImplementation", type)) continue;
     if (limits::joins_by_multipart_copy(type, appends)) offered.offer(limits::kDefragmentation, "false");
     if (std::string_view(type) == "GCP") offered.offer(limits::kThreads, std::to_string(limits::gcs_threads(heap)));
     if (std::string_view(type) != "AZURE") continue;

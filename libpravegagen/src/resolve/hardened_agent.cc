@@ -37,7 +37,7 @@ bool add_agent_to_own_options(Value::List& env) {
 ConfigModel agent_config(const PravegaResource& resource, const Platform& platform) {
   return {names::agent_config(resource.name),
           instance_labels(App::pravega, "", resource.name, platform),
-          {{server_jar::kFile, server_jar::kBase64}}};
+          {{"README", "The JAR has the identity check and the handover. Its source is libpravegagen/java in pravegagen."}}};
 }
 
 // The checksum of the pods omits the JAR, because each start and each handover reads the current file.

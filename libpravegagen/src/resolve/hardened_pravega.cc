@@ -129,7 +129,8 @@ void resolve_health_probes(const HealthServer& server, const Probes& user, Workl
 
 PravegaModel harden_pravega(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
   return {hardened::logging_config(resource, platform), hardened::agent_config(resource, platform),
-          hardened::inline_secrets(resource, platform),           hardened::harden_controller(resource, links, platform), hardened::harden_segment_store(resource, links, platform)};
+          hardened::inline_secrets(resource, platform), hardened::harden_controller(resource, links, platform),
+          hardened::harden_segment_store(resource, links, platform)};
 }
 
 }  // namespace pvg

@@ -23,7 +23,7 @@ inline constexpr std::string_view kLoggingFile = "logback.xml";
 [[nodiscard]] std::string config_checksum(const PravegaResource& resource, const TextMap& variables);
 [[nodiscard]] FilesModel logging_files(const PravegaResource& resource);
 
-// The ConfigMap with the JAR of the identity check and the handover. Its values are in Base64.
+// The ConfigMap with the JAR of the identity check and the handover.
 [[nodiscard]] ConfigModel agent_config(const PravegaResource& resource, const Platform& platform);
 // Adds the identity check to the server's JAVA_OPTS, also if the input replaces that variable. Returns the mount of the JAR.
 [[nodiscard]] FilesModel add_agent(const PravegaResource& resource, Component component, WorkloadModel& workload);

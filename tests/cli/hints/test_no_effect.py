@@ -29,10 +29,6 @@ def load(name, path):
 
 hints, routes = load("hints_run", HERE / "run.py"), load("routes_run", HERE.parent / "routes/run.py")
 NO_EFFECT = re.compile(r"no effect|\b(is|are) (ignored|not used)\b|\bignores (this|these|it)\b")
-# Hardened mode adds the limits of every storage type that the input mentions, even if another source overrides that type. They are
-# harmless for the type in use, and do not locate any data.
-STORAGE_TYPE = "pravegaservice.storage.impl.name"
-STORAGE_LIMITS = re.compile(r"\t(\S+\.roll(over|ing)\.size\.bytes(\.max)?|storage\.defrag\.inline\.enable|pravegaservice\.threadPool\.storage\.size)=")
 STORE = routes.SERVERS[0]
 CLAIM = {"filesystem": {"persistentVolumeClaim": {"claimName": "data"}}}
 # Operator mode requires these.
@@ -157,7 +153,7 @@ def test_properties(run, configurations, tmp_path, record_property, server, rout
         assert before
         assert after
         changed = [(chosen[int(re.match(r"c(\d+)", fact)[1])][0]["key"], fact) for fact in sorted(before ^ after)]
-        assert not [(key, fact) for key, fact in changed if key != STORAGE_TYPE or not STORAGE_LIMITS.search(fact)]
+        assert not changed
 
 
 def messages_in_source():

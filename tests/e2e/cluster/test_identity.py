@@ -13,7 +13,7 @@ from harness.load import Client, slow_writer, summary
 from harness.manual import block
 from harness.outcomes import check_equal, report, require, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, FIRST_STORE, LEDGERS, PV, STORAGE, STORE, ZK, containers, options
+from harness.settings import BK, BOOKIE, CONFIG, FIRST_STORE, LEDGERS, PV, STORAGE, STORE, ZK, containers, options
 from harness.writers import install_available
 
 LAST_WITHOUT_IDENTITY = "a4d1476d"
@@ -30,7 +30,8 @@ MISTAKES = {
     "count": (containers(12), f"IdentityMismatch: {COUNT} is 12, but the cluster's data was written with 6", "controller.container.count is 12"),
     "volume": ({f"{STORAGE}.filesystem": {"persistentVolumeClaim": {"claimName": "empty"}}}, "claimName=empty", "whose data is in claimName=pravega-tier2"),
     "name": (options({"pravegaservice.clusterName": "streams", "bookkeeper.ledger.path": LEDGERS}), "MetadataMissing", "clusterName=pravega", "clusterName=streams"),
-    "ensemble": ({f"{kind}.zookeeperUri": "other-client:2181" for kind in (BK, PV)}, "MetadataMissing", "ZooKeeper at zookeeper-0", "ZooKeeper at other-client"),
+    "ensemble": ({f"{CONFIG}.assert": None, **{f"{kind}.zookeeperUri": "other-client:2181" for kind in (BK, PV)}},
+                 "MetadataMissing", "ZooKeeper at zookeeper-0", "ZooKeeper at other-client"),
 }
 
 
