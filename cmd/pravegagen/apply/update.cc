@@ -33,7 +33,8 @@ Value dry_run_fields(Session& session, const pvg::ObjectRef& target, Session::Wo
     erase_if(annotations.members(), [](const pvg::Member& member) { return member.key.ends_with("restartedAt"); });
     if (annotations.empty()) metadata.erase("annotations");
   }
-  return Value::list({at(object, {"metadata", "labels"}), at(object, "data"), std::move(spec), at(object, "rules")});
+  return Value::list(
+      {at(object, {"metadata", "labels"}), at(object, "data"), at(object, "binaryData"), std::move(spec), at(object, "rules")});
 }
 
 // Copies the live annotations that the update does not change. Returns whether it removes any.

@@ -45,6 +45,7 @@ constexpr auto kRows = std::to_array<Row>({
     {"ServiceAccount", "imagePullSecrets", "", Shape::list, "name"},
     {"ServiceAccount", "secrets", "", Shape::list, "name"},
     {"ConfigMap", "metadata", "ObjectMeta"},
+    {"ConfigMap", "binaryData", "", Shape::map, "", true},
     {"ConfigMap", "data", "", Shape::map, "", true},
     {"Secret", "metadata", "ObjectMeta"},
     {"Secret", "data", "", Shape::map, "", true},

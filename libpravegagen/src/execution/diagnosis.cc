@@ -9,6 +9,7 @@
 #include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "status/observed_object.h"
+#include "status/server_report.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -17,6 +18,8 @@ namespace {
 
 std::string pod_problem(const Value& pod) {
   if (is_on_lost_node(pod)) return "NodeLost: " + lost_node_advice(pod);
+  if (const std::optional<Trouble> refusal = refused_start(pod); refusal && !is_pod_ready(pod))
+    return concat({refusal->reason, ": ", refusal->message});
   const Value& scheduled = condition_of(pod, "PodScheduled");
   if (scheduled.text_at("status") == "False") return concat({scheduled.text_at("reason"), ": ", scheduled.text_at("message")});
   for (const std::string_view list : {"initContainerStatuses", "containerStatuses"}) {

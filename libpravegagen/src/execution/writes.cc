@@ -60,7 +60,9 @@ Value with_kept_fields(Value live, Value manifest) {
 }
 
 std::string content_digest(const Value& live) {
-  return checksum(compact_json(Value::list({at(live, {"metadata", "labels"}), at(live, "spec"), at(live, "data"), at(live, "rules")})));
+  Value content = Value::list({at(live, {"metadata", "labels"}), at(live, "spec"), at(live, "data"), at(live, "rules")});
+  if (const Value* files = live.find("binaryData")) content.push_back(*files);
+  return checksum(compact_json(content));
 }
 
 Value request_value(const execution::Write& write) {

@@ -11,6 +11,7 @@
 #include "resources/object_names.h"
 #include "status/cluster_status.h"
 #include "status/cluster_status_text.h"
+#include "status/server_report.h"
 #include "text/trim.h"
 
 namespace pvg::reconcile {
@@ -87,6 +88,14 @@ bool describe_step(const NextStep& step, const Value& resource, std::string_view
     if (is_stalled && !pods.holds && !health.unready_pods.empty())
       message += ". Pods that are not ready: " + join(health.unready_pods, ", ");
     if (is_stalled && reason != "Conflict") reason = pods.holds && !pods.reason.empty() ? pods.reason : "Timeout";
+  }
+  // A server that has refused to start needs a user, so the resource does not wait for its timeout.
+  for (const std::string_view refusal : {kIdentityMismatch, kMetadataMissing}) {
+    const Finding* pod = step.state == State::wait ? finding_with_reason(health, refusal) : nullptr;
+    if (pod == nullptr) continue;
+    is_stalled = true;
+    reason = refusal;
+    message = concat({pod->object, ": ", pod->trouble.message});
   }
   if (reason == "WriteFailed") is_stalled = has_failed_for_long(resource, now);
   // A cluster that only waits for an approval runs what its resource specifies.

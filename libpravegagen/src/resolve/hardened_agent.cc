@@ -47,14 +47,15 @@ FilesModel add_agent(const PravegaResource& resource, Component component, Workl
     const Value field = Value::map({{"apiVersion", "v1"}, {"fieldPath", "metadata.namespace"}});
     env.push_back(Value::map({{"name", "POD_NAMESPACE"}, {"valueFrom", Value::map({{"fieldRef", field}})}}));
   }
-  if (!add_agent_to_own_options(env)) env.push_back(Value::map({{"name", kJavaOptionsVariable}, {"value", server_jar::kJavaOptions}}));
-  workload.pass_through.extra_env = Value(std::move(env));
+  bool has_agent = add_agent_to_own_options(env);
   if (at(workload.pod_patch, {"spec", "containers"}).is_list()) {
     for (Value& container : workload.pod_patch.find("spec")->find("containers")->items()) {
       const bool sets_variables = is_server_container(container.text_at("name")) && at(container, "env").is_list();
-      if (sets_variables) add_agent_to_own_options(container.find("env")->items());
+      if (sets_variables && add_agent_to_own_options(container.find("env")->items())) has_agent = true;
     }
   }
+  if (!has_agent) env.push_back(Value::map({{"name", kJavaOptionsVariable}, {"value", server_jar::kJavaOptions}}));
+  workload.pass_through.extra_env = Value(std::move(env));
   return {std::string(server_jar::kVolume), names::agent_config(resource.name), std::string(server_jar::kDirectory), {}};
 }
 

@@ -58,7 +58,9 @@ void remove_agent(Value& pod) {
   Value& container = pod.find("containers")->items().front();
   erase_if(pod.find("volumes")->items(), is_agent_volume);
   erase_if(container.find("volumeMounts")->items(), is_agent_volume);
-  for (Value& variable : container.find("env")->items()) {
+  Value::List& env = container.find("env")->items();
+  erase_if(env, [](const Value& one) { return one.text_at("value") == server_jar::kJavaOptions; });
+  for (Value& variable : env) {
     const std::string_view value = variable.text_at("value");
     if (value.ends_with(server_jar::kAgentOption))
       variable.set("value", std::string(value.substr(0, value.size() - server_jar::kAgentOption.size())));

@@ -65,7 +65,7 @@ std::string full_volume_advice(const ObservedObject& pod, std::string_view volum
 void observe_crash_log(std::string_view log, ObservedObject& pod) {
   // A bookie that runs without the generated start script reports lost metadata in this way (Cookie.verifyInternal).
   if (!text_between(log, "InvalidCookieException: instanceId ", " is not matching").empty()) {
-    add_cause({Weight::blocks, "MetadataMissing",
+    add_cause({Weight::blocks, std::string(kMetadataMissing),
                "the volumes belong to another BookKeeper instance than the one in ZooKeeper; keep them, and see \"Disaster recovery\" in "
                "the manual"},
               pod);
@@ -202,16 +202,21 @@ Value last_server_exit(const Value& pod) {
   return {};
 }
 
+std::optional<Trouble> refused_start(const Value& pod) {
+  const Value exit = last_server_exit(pod);
+  const std::string_view message = trim(exit.text_at("message"));
+  if (at(exit, "exitCode") == Value(scripts::kIdentityMismatchExitCode))
+    return Trouble{Weight::blocks, std::string(kIdentityMismatch), std::string(message)};
+  if (at(exit, "exitCode") != Value(scripts::kUnknownDataExitCode)) return std::nullopt;
+  return Trouble{Weight::blocks, std::string(kMetadataMissing),
+                 concat({message, " If they are lost, see \"Disaster recovery\" in the manual."})};
+}
+
 void observe_last_exit(const Value& tree, ObservedObject& pod) {
-  const Value exit = last_server_exit(tree);
-  if (at(exit, "exitCode") == Value(scripts::kUnknownDataExitCode)) {
-    add_cause({Weight::blocks, "MetadataMissing",
-               concat({trim(exit.text_at("message")), " If they are lost, see \"Disaster recovery\" in the manual."})},
-              pod);
-  } else if (at(exit, "exitCode") == Value(scripts::kIdentityMismatchExitCode)) {
-    add_cause({Weight::blocks, "IdentityMismatch", std::string(trim(exit.text_at("message")))}, pod);
+  if (std::optional<Trouble> refusal = refused_start(tree)) {
+    add_cause(std::move(*refusal), pod);
   } else if (pod.component == Component::bookie || pod.component == Component::zookeeper) {
-    observe_crash_log(exit.text_at("message"), pod);
+    observe_crash_log(last_server_exit(tree).text_at("message"), pod);
   }
 }
 

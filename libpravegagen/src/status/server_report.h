@@ -1,6 +1,9 @@
 // Reads what a server itself reports: its state, its log and the usage of its volumes. They arrive as a document of the kind ServerHealth.
 #pragma once
 
+#include <optional>
+#include <string_view>
+
 #include "status/observed_object.h"
 #include "value/value.h"
 
@@ -8,6 +11,12 @@ namespace pvg {
 
 // Returns the ContainerStateTerminated of the last run of the Pod's server, or null.
 [[nodiscard]] Value last_server_exit(const Value& pod);
+
+inline constexpr std::string_view kIdentityMismatch = "IdentityMismatch";
+inline constexpr std::string_view kMetadataMissing = "MetadataMissing";
+
+// Returns the finding if the last run of the Pod's server has refused to start. It has one of these two reasons.
+[[nodiscard]] std::optional<Trouble> refused_start(const Value& pod);
 
 // Adds what the last exit of the server's container shows. `tree` is the Pod.
 void observe_last_exit(const Value& tree, ObservedObject& pod);

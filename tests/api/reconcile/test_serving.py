@@ -3,6 +3,7 @@
 from unittest import mock
 
 from client import check_schema
+from cluster import pods
 from cluster.objects import PVC, at, has_condition
 from cluster.resources import BK, PV, ZK, resource
 from operator_case import OperatorCase
@@ -24,8 +25,8 @@ class ServingTest(OperatorCase):
         self.install()
         faults = {"TooFewWritableBookies": ((BK, PV), ("bk-bookie-0", "bk-bookie-1", "bk-bookie-2")), "NoQuorum": ((ZK,), ("zk-0", "zk-1")),
                   "SegmentContainerStarting": ((PV,), ("pravega-pravega-segment-store-0",))}
-        for reason, (keys, pods) in faults.items():
-            self.cluster.impaired_pods = dict.fromkeys(pods, FOREVER)
+        for reason, (keys, names) in faults.items():
+            self.cluster.impaired_pods = dict.fromkeys(names, FOREVER)
             self.run_for(70)
             for key in keys:
                 self.assertEqual((self.statuses(key), self.condition(key, "Ready")["reason"]), (["False", "False", "False"], reason))
@@ -43,6 +44,28 @@ class ServingTest(OperatorCase):
             self.run_for(70)
         self.assertEqual(self.condition(PV, "Serving")["reason"], "TooFewWritableBookies")
 
+    def test_refused_server_stalls_a_change_at_once(self):
+        def refused(pod, reason, original=pods.waiting_status):
+            status = original(pod, reason)
+            status["containerStatuses"][0]["lastState"] = {"terminated": {"exitCode": 65, "message": "The storage is empty."}}
+            return status
+
+        self.install()
+        self.cluster.pod_faults.append(pods.PodFault("pravega-pravega-segment-store-2", "CrashLoopBackOff"))
+        with mock.patch.object(pods, "waiting_status", refused):
+            self.cluster.patch(*PV, {"spec": {"pravega": {"debugLogging": True}}})
+            self.run_for(120)
+        stalled = self.condition(PV, "Stalled")
+        self.assertEqual((stalled["status"], stalled.get("reason")), ("True", "IdentityMismatch"))
+        self.assertIn("The storage is empty.", stalled["message"])
+
+    def test_changed_jar_is_repaired(self):
+        self.install()
+        files = self.cluster.get("ConfigMap", "pravega-pravega-agent")["binaryData"].copy()
+        self.cluster.patch("ConfigMap", "pravega-pravega-agent", {"binaryData": {"pravegagen.jar": "AAAA"}})
+        self.run_for(120)
+        self.assertEqual(self.cluster.get("ConfigMap", "pravega-pravega-agent")["binaryData"], files)
+
     def is_idle_after(self, seconds):
         self.cluster.seconds += seconds
         check_schema("reconcile", output := self.step())
@@ -54,8 +77,8 @@ class ServingTest(OperatorCase):
 
     def test_namespace_is_not_idle_while_a_timeout_runs_in_one_group(self):
         self.install(resource(ZK), resource((ZK[0], "other")))
-        for pods in (("zk-0", "zk-1"), ("other-0", "other-1")):
-            self.cluster.impaired_pods = dict.fromkeys(pods, FOREVER)
+        for names in (("zk-0", "zk-1"), ("other-0", "other-1")):
+            self.cluster.impaired_pods = dict.fromkeys(names, FOREVER)
             self.assertEqual([self.is_idle_after(60) for _ in range(3)], [False] * 3)
         self.cluster.impaired_pods = {}
         self.assertEqual([self.is_idle_after(60) for _ in range(2)], [False, True])

@@ -92,7 +92,9 @@ class Checker:
         found = {}
         for kind, name in sources_in(server(workload).get("envFrom", [])):
             found |= self.by_id.get((kind, namespace(workload), name), {}).get("data", {})
-        return found | {one["name"]: one.get("value", "") for one in server(workload).get("env", [])}
+        for one in server(workload).get("env", []):
+            found[one["name"]] = re.sub(r"\$\((\w+)\)", lambda reference: found.get(reference[1], reference[0]), one.get("value", ""))
+        return found
 
     def properties(self, workload):
         variables = self.variables(workload)

@@ -3,7 +3,9 @@ from __future__ import annotations
 
 import contextlib
 import re
+import statistics
 from collections.abc import Iterator
+from datetime import datetime
 
 import pytest
 from harness import storage_servers
@@ -11,13 +13,14 @@ from harness.deployment import Deployment
 from harness.identity import check_seconds, recorded_identity, stops_at_first_store
 from harness.load import Client, slow_writer, summary
 from harness.manual import block
-from harness.outcomes import check_equal, report, require, wait_until
+from harness.outcomes import check, check_equal, report, require, wait_until
 from harness.runner import Setup, on
 from harness.settings import BK, BOOKIE, CONFIG, FIRST_STORE, LEDGERS, PV, STORAGE, STORE, ZK, containers, options
 from harness.writers import install_available
 
 LAST_WITHOUT_IDENTITY = "a4d1476d"
 COUNT = "pravegaservice.container.count"
+REGISTRATION = "ZKSegmentContainerManager"  # This class logs when a segment store joins its cluster.
 PREFIX = f"{STORAGE}.s3.prefix"
 EMPTY_CLAIM = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "empty"},
                "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "1Gi"}}}}
@@ -153,7 +156,7 @@ def test_second_cluster(site: Deployment, storage: str) -> None:
     site.settings |= {**location, **{f"{kind.removesuffix('.spec')}.metadata.name": name for kind, name in ((ZK, "zk2"), (BK, "bk2"), (PV, "second"))}}
     site.apply_manifests()
     site.status_shows("second-pravega-segment-store-0: MetadataMissing", "belongs to the cluster", "exit code 5")
-    require("StreamSegmentService started" not in site.log("second-pravega-segment-store-0"), "the second cluster has started")
+    require(REGISTRATION not in site.log("second-pravega-segment-store-0"), "the second cluster has started")
     require(before and content() == before, "the second cluster has changed long-term storage")
     site.kubectl("delete", "statefulsets,deployments", "-l", "app.kubernetes.io/instance in (zk2,bk2,second)", "--cascade=foreground")
     site.settings = first
@@ -193,3 +196,44 @@ def test_reverted_count(site: Deployment) -> None:
     site.apply_manifests()
     site.wait()
     site.serves()
+
+
+def start_seconds(site: Deployment) -> float:
+    """Restarts the segment store, and returns the time from the start of its JVM to its registration."""
+    site.kubectl("delete", "pod", FIRST_STORE)
+    wait_until("the segment store registers", 120, lambda: "" if REGISTRATION in site.log(FIRST_STORE) else "it has not")
+    lines = site.log(FIRST_STORE, "--timestamps").splitlines()
+    began, ended = (datetime.fromisoformat(next(line for line in lines if text in line).split()[0]) for text in ("JAVA_OPTS=", REGISTRATION))
+    return (ended - began).total_seconds()
+
+
+def storage_metrics(site: Deployment) -> dict[str, float]:
+    text = site.kubectl("exec", FIRST_STORE, "--", "curl", "-fsS", "localhost:6061/prometheus")
+    return {name: float(value) for name, value in re.findall(r"(?m)^(pravega_segmentstore_storage\w+)\S* (\S+)$", text)}
+
+
+def metrics_after_flush(site: Deployment) -> set[str]:
+    """The gauges of a container's metadata appear when it is flushed, which a new stream causes within 30 seconds."""
+    def problem() -> str:
+        metrics = storage_metrics(site)
+        has_written = any(value > 0 for name, value in metrics.items() if "slts_write_bytes" in name)
+        return "" if has_written and "pravega_segmentstore_storage_size_metadata_0_attributes_index" in metrics else str(metrics)
+
+    site.wait()
+    writer = slow_writer(site)
+    wait_until("the metrics show a flush", 120, problem)
+    writer.stop()
+    return set(storage_metrics(site))
+
+
+@on(Setup())
+def test_cost_of_the_check(site: Deployment) -> None:
+    """The check shares the server's JVM. With S3, whose client is the slowest to load, it delays a start by at most 3 s and hides no metric."""
+    site.install({**storage_servers.s3(site), f"{PV}.pravega.metrics": {}}, site.released_command(LAST_WITHOUT_IDENTITY))
+    before, metrics = [start_seconds(site) for _ in range(5)], metrics_after_flush(site)
+    site.apply_manifests()
+    site.wait()
+    after = [start_seconds(site) for _ in range(5)]
+    report(f"seconds until the registration: {before} without the check, {after} with it; the checks took {check_seconds(site)}")
+    require(statistics.median(after) - statistics.median(before) <= 3, "the check delays the start by more than 3 s")
+    check("the storage metrics remain", sorted(metrics - metrics_after_flush(site)))
