@@ -1491,6 +1491,8 @@ spec:
                             || self.prefix == oldSelf.prefix)
                       filesystem:
                         properties:
+                          deletionProtection:
+                            type: boolean
                           nfs:
                             properties:
                               path:

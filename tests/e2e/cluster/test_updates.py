@@ -13,10 +13,11 @@ from harness.identity import recorded_identity
 from harness.load import slow_writer, summary
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, POLICIES, PRAVEGA_BOOKIES, STORE, TWO_COPIES, Settings
+from harness.settings import BK, BOOKIE, POLICIES, PRAVEGA_BOOKIES, SHARED_STORAGE, STORE, STORES, TWO_COPIES, Settings, containers
 from harness.with_operator import KINDS, apply_resources, install_crds, install_operator, stored_resources, wait_ready
 
 OLDEST, LATEST = "69744f7", "a4d1476d"
+REPLICATED: Settings = {**TWO_COPIES, **SHARED_STORAGE, **containers(3), f"{BK}.replicas": 4, STORES: 3}
 
 
 def prepare_guarded(site: Deployment) -> None:
@@ -24,7 +25,7 @@ def prepare_guarded(site: Deployment) -> None:
     site.types("pravegagen guard | kubectl apply -f -\n")
 
 
-GUARDED = Setup(at_once=2, prepare=prepare_guarded, policies=True, memory_gib=14)
+GUARDED = Setup(at_once=2, prepare=prepare_guarded, policies=True, memory_gib=18)
 
 
 @on(Setup(4, namespace="streams", within=GUARDED))
@@ -45,7 +46,7 @@ def test_update_oldest(site: Deployment) -> None:
 def install_latest(site: Deployment, settings: Settings) -> str:
     """Returns the released command."""
     released = site.released_command(LATEST)
-    site.settings = {**TWO_COPIES, f"{BK}.replicas": 3, **settings}
+    site.settings = REPLICATED | settings
     with timed(f"{LATEST} installs the cluster"):
         site.apply_manifests(released)
         site.wait(600)
@@ -91,7 +92,7 @@ def approve_update(site: Deployment) -> None:
 def test_update_by_operator(site: Deployment) -> None:
     """The manifests have owner references, because they are rendered from the stored resources."""
     released = site.released_command(LATEST)
-    site.settings = {**TWO_COPIES, f"{BK}.replicas": 3}
+    site.settings = dict(REPLICATED)
     with timed(f"{LATEST} installs the cluster"):
         apply_resources(site, site.output("convert", released))
         site.types(f"kubectl get {KINDS},renderconfig -o yaml >stored.yaml\n{released} render stored.yaml | kubectl apply --server-side -f -\n")
