@@ -6,7 +6,7 @@ import io.pravega.controller.util.Config;
  * A controller with another container count sends clients to the wrong containers, and can rebuild the container map.
  * It does not wait for an identity, because segment stores of an earlier release never write one.
  */
-final class ControllerCheck implements IdentityAgent.Check {
+final class ControllerCheck implements IdentityCheck.Check {
     private static final String SETTING = "controller.container.count";
     // Only the segment stores know another value of bookkeeper.zk.metadata.path.
     private static final String DEFAULT_LOGS_PATH = "/segmentstore/containers";

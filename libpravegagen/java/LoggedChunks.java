@@ -76,7 +76,7 @@ final class LoggedChunks {
         // The public way to the ledgers has another signature in each release.
         Field field = Class.forName(Ledgers.class.getPackageName() + ".LogMetadata").getDeclaredField("SERIALIZER");
         field.setAccessible(true);
-        List<?> ledgers = (List<?>) LongTermStorage.field(((VersionedSerializer.WithBuilder<?, ?>) field.get(null)).deserialize(log), "ledgers");
+        List<?> ledgers = (List<?>) ContainerFiles.field(((VersionedSerializer.WithBuilder<?, ?>) field.get(null)).deserialize(log), "ledgers");
         for (int index = ledgers.size() - 1; index >= 0 && wantsMore(); index--) {
             long id = ((LedgerMetadata) ledgers.get(index)).getLedgerId();
             try (ReadHandle ledger = Ledgers.openRead(id, bookies.getBookKeeperClient(), config)) {

@@ -1,7 +1,5 @@
 package pravegagen;
 
-import com.azure.storage.blob.BlobContainerClient;
-import com.azure.storage.blob.models.ListBlobsOptions;
 import io.pravega.segmentstore.server.store.ServiceBuilder;
 import io.pravega.segmentstore.server.store.ServiceBuilderConfig;
 import io.pravega.segmentstore.server.store.ServiceConfig;
@@ -16,15 +14,8 @@ import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorage;
 import io.pravega.segmentstore.storage.mocks.InMemoryMetadataStore;
 import io.pravega.segmentstore.storage.noop.StorageExtraConfig;
-import io.pravega.storage.azure.AzureStorageConfig;
-import io.pravega.storage.extendeds3.ExtendedS3StorageConfig;
-import io.pravega.storage.filesystem.FileSystemStorageConfig;
-import io.pravega.storage.s3.S3StorageConfig;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.ServiceLoader;
@@ -36,23 +27,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.ListObjectsRequest;
 
 /** Reads and writes the marker through the segment store's own storage plugin. Every method throws if it gets no certain answer. */
 final class LongTermStorage implements AutoCloseable {
     static final String MARKER = "_system/cluster.identity";
-    private static final String CONTAINER_FILES = "_system/containers";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** The settings that select the bucket or volume. An endpoint can change while the data stays in place, so it is omitted. */
     final String location;
-    private final ServiceBuilderConfig config;
     private final ChunkedSegmentStorage adapter;
     private final ChunkStorage chunks;
 
     private LongTermStorage(ServiceBuilderConfig config, String type, ChunkedSegmentStorage adapter) {
-        this.config = config;
         this.adapter = adapter;
         chunks = adapter.getChunkStorage();
         Set<String> parts = new TreeSet<>();
@@ -118,36 +104,13 @@ final class LongTermStorage implements AutoCloseable {
         }
     }
 
-    /** Returns whether a segment container has ever written here. ChunkStorage cannot list, so this asks the client of the service. */
+    /** Returns whether a segment container has ever written here. */
     boolean hasContainerFiles() throws Exception {
-        String files = CONTAINER_FILES + "/";
-        switch (chunks.getClass().getName()) {
-            case "io.pravega.storage.filesystem.FileSystemChunkStorage":
-                if (lengthOf(CONTAINER_FILES) < 0) return false;
-                try (Stream<Path> entries = Files.list(Path.of(config.getConfig(FileSystemStorageConfig::builder).getRoot(), files))) {
-                    return entries.findAny().isPresent();
-                }
-            case "io.pravega.storage.s3.S3ChunkStorage":
-                S3StorageConfig s3 = (S3StorageConfig) field(chunks, "config");
-                ListObjectsRequest request = ListObjectsRequest.builder().bucket(s3.getBucket()).prefix(s3.getPrefix() + files).maxKeys(1).build();
-                return !((S3Client) field(chunks, "client")).listObjects(request).contents().isEmpty();
-            case "io.pravega.storage.extendeds3.ExtendedS3ChunkStorage":
-                ExtendedS3StorageConfig ecs = (ExtendedS3StorageConfig) field(chunks, "config");
-                return !((com.emc.object.s3.S3Client) field(chunks, "client")).listObjects(ecs.getBucket(), ecs.getPrefix() + files).getObjects().isEmpty();
-            case "io.pravega.storage.azure.AzureChunkStorage":
-                String prefix = ((AzureStorageConfig) field(chunks, "config")).getPrefix() + files;
-                BlobContainerClient container = (BlobContainerClient) field(field(chunks, "client"), "blobContainerClient");
-                return container.listBlobs(new ListBlobsOptions().setPrefix(prefix).setMaxResultsPerPage(1), TIMEOUT).iterator().hasNext();
-            default:
-                // HDFS finds a directory, and Cloud Storage finds any object with this prefix. Other plugins find only the first journal.
-                return await(chunks.exists(CONTAINER_FILES)) || lengthOf(files + "_sysjournal.epoch1.container0.file1") >= 0;
+        try (Stream<String> names = ContainerFiles.list(chunks, "")) {
+            if (names != null) return names.findAny().isPresent();
         }
-    }
-
-    static Object field(Object object, String name) throws ReflectiveOperationException {
-        Field field = object.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(object);
+        // A plugin finds the directory, or only the first journal.
+        return await(chunks.exists(ContainerFiles.DIRECTORY)) || lengthOf(ContainerFiles.DIRECTORY + "/_sysjournal.epoch1.container0.file1") >= 0;
     }
 
     private <T> T await(CompletableFuture<T> result) throws IOException, InterruptedException {

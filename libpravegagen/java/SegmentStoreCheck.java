@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * The first store records the identity in three steps: it reserves an ID in ZooKeeper, writes the marker, and adds the settings to the znode.
  * No store starts before the last step. If the first one is killed, another one continues with the same ID.
  */
-final class SegmentStoreCheck implements IdentityAgent.Check {
+final class SegmentStoreCheck implements IdentityCheck.Check {
     private static final String OVERRIDE = "pravegagen.acceptIdentity";
     private static final String LOCATION = "location";
     private static final String LOGS_PATH = "bookkeeper.zk.metadata.path";
@@ -137,7 +137,7 @@ final class SegmentStoreCheck implements IdentityAgent.Check {
             String recorded = identity.get(setting.getKey());
             if (hasRun && !recorded.equals(setting.getValue())) throw Refusal.changed(setting.getKey(), setting.getValue(), recorded);
         }
-        if (!hasMarker && incompleteVersion >= 0 && IdentityAgent.secondsSince(incompleteSince) < CACHE_SECONDS) {
+        if (!hasMarker && incompleteVersion >= 0 && IdentityCheck.secondsSince(incompleteSince) < CACHE_SECONDS) {
             throw new IOException("the marker that another segment store has written is not visible in " + storage);
         }
         try {
@@ -170,7 +170,7 @@ final class SegmentStoreCheck implements IdentityAgent.Check {
 
     private void establish(Identity seen) throws Exception {
         boolean isReserved = seen.exists() && seen.version() != ownVersion;
-        if (isReserved && IdentityAgent.secondsSince(incompleteSince) < TAKEOVER_SECONDS) {
+        if (isReserved && IdentityCheck.secondsSince(incompleteSince) < TAKEOVER_SECONDS) {
             throw new IOException("another segment store is recording the identity");
         }
         ContainerLogs logs = new ContainerLogs(metadata, bookies.getZkMetadataPath());
@@ -186,7 +186,7 @@ final class SegmentStoreCheck implements IdentityAgent.Check {
         Identity reserved = seen.version() == ownVersion ? seen : seen.write(Map.of());
         ownVersion = reserved.version();
         writeMarker(reserved);
-        IdentityAgent.log("recorded the identity " + reserved.write(record()).get(Identity.ID));
+        IdentityCheck.log("recorded the identity " + reserved.write(record()).get(Identity.ID));
     }
 
     /** The cluster of an earlier release has data but no identity. */
@@ -216,7 +216,7 @@ final class SegmentStoreCheck implements IdentityAgent.Check {
     private void throwUnlessAccepted(Refusal doubt, String state) throws Refusal {
         String token = UUID.nameUUIDFromBytes((state + record()).getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8);
         if (token.equals(System.getProperty(OVERRIDE))) {
-            IdentityAgent.log("accepted by " + OVERRIDE + ": " + doubt.getMessage());
+            IdentityCheck.log("accepted by " + OVERRIDE + ": " + doubt.getMessage());
             return;
         }
         throw new Refusal(doubt.getMessage() + " If these settings are certainly correct, see \"Override the check\" in the manual (token " + token + ").");

@@ -1,18 +1,10 @@
 package pravegagen;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Checks the cluster's identity before a controller or a segment store starts (docs/identity.md).
- *
- * As a Java agent, it has the server's own options, class path and plugins, and the server reuses the classes that it loads.
- * The classes of this package must run with Pravega 0.10 to 0.13. scripts/generate/server-jar compiles them.
- */
-public final class IdentityAgent {
+/** Checks the cluster's identity before a controller or a segment store starts (docs/identity.md). */
+final class IdentityCheck {
     private static final long RETRY_MILLIS = 500;
     private static final long REPORT_SECONDS = 5;
 
@@ -24,15 +16,12 @@ public final class IdentityAgent {
         void close();
     }
 
-    private IdentityAgent() {}
+    private IdentityCheck() {}
 
-    /** Other programs in the pod, such as the admin CLI, get the same JVM options and are not checked. */
-    public static void premain(String ignored) {
+    /** Returns only if the check passes. */
+    static void pass(Callable<Check> create) {
         long began = System.nanoTime();
-        String main = System.getProperty("sun.java.command", "").split(" ")[0];
-        boolean isController = main.equals("io.pravega.controller.server.Main");
-        if (!isController && !main.equals("io.pravega.segmentstore.server.host.ServiceStarter")) return;
-        try (Check check = isController ? new ControllerCheck() : new SegmentStoreCheck()) {
+        try (Check check = create.call()) {
             repeat(check);
         } catch (Refusal refusal) {
             exit(refusal.exitCode, refusal.getMessage());
@@ -76,11 +65,6 @@ public final class IdentityAgent {
 
     private static void exit(int code, String message) {
         log(message);
-        try {
-            Files.writeString(Path.of("/dev/termination-log"), message, StandardOpenOption.TRUNCATE_EXISTING);
-        } catch (IOException error) {
-            log("cannot write the termination message: " + error);
-        }
-        Runtime.getRuntime().halt(code);
+        Agent.exit(code, message);
     }
 }
