@@ -64,7 +64,7 @@ function(size, zones=[])
     'bookkeeper.ensemble.size': replicas,
     'bookkeeper.write.quorum.size': replicas,
     'bookkeeper.ack.quorum.size': replicas,
-  } + when(!isLaptop, { 'bookkeeper.ledger.size.max': '1073741824' });
+  };
   {
     config: mixin({
       spec: { ipFamilies: ['IPv4'] }
@@ -107,7 +107,7 @@ function(size, zones=[])
           controllerResources: resources(s.controller),
           segmentStoreReplicas: s.store.count,
           segmentStoreResources: resources(s.store),
-          [if isLaptop then 'segmentStoreJVMOptions']: ['-Xmx512m', '-XX:MaxDirectMemorySize=640m'],
+          [if isLaptop then 'segmentStoreJVMOptions']: ['-Xmx512m', '-XX:MaxDirectMemorySize=896m'],
           options: options,
         },
       },

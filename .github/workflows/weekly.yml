@@ -13,8 +13,8 @@ jobs:
         lane: [static-analysis, simulation-seeds, differential-long, sanitizers-long, sanitizers-full-inputs, fuzzing, coverage, toolchains,
                packages, release-files, benchmarks, control-plane-long, control-plane-scenarios, operator-scenarios, gitops, simulation-proofs,
                alerts, applications, authentication, auto-recovery, autoscaling, availability, backups, certificates,
-               ensembles, gallery-nodes, identity, installation, kept-storage, network, operator-nodes, repairs, scaling, servers, storage-failures,
-               stuck-pods, sustained-load, updates, upgrades, workloads, zookeeper, pause-benchmark]
+               ensembles, gallery-nodes, identity, installation, kept-storage, network, old-clusters, operator-nodes, repairs, scaling, servers,
+               storage-failures, stuck-pods, sustained-load, updates, upgrades, workloads, zookeeper, pause-benchmark]
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0, persist-credentials: false}

@@ -49,13 +49,13 @@ stop_pod() {
   delete_uid "pod/$1" "/api/v1/namespaces/$namespace/pods/$1" "$2" Background
 }
 
-# Usage: delete_broken_pods SET
+# Usage: delete_broken_pods SET [ready]. With that word, the outdated pods that are ready stop too.
 delete_broken_pods() {
   local i
   read_observed "statefulset/$1" || return
   for ((i = 0; i < desired; i++)); do
     ((i > 0)) || read_pods "$1" "$desired"
-    [[ ${states[i]} == unready && ${revisions[i]} != "$latest" ]] || continue
+    [[ (${states[i]} == unready || ${states[i]} == "${2-unready}") && ${revisions[i]} != "$latest" ]] || continue
     stop_pod "$1-$i" "${uids[i]}" || return
     read_pods "$1" "$desired"
   done

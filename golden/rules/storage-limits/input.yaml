@@ -1,4 +1,4 @@
-# Options that exceed the limits of Azure's append blobs.
+# An option with which S3 rejects the chunks of transactions.
 apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
 metadata: {name: pv, namespace: streams}
@@ -7,7 +7,6 @@ spec:
   bookkeeperUri: bookies:3181
   pravega:
     options:
-      writer.rollover.size.bytes.max: "134217728"
-      writer.flush.size.bytes.max: "67108864"
+      storage.defrag.inline.enable: "true"
     longtermStorage:
-      azure: {container: streams, endpoint: "https://acme.blob.core.windows.net", credentialsSecret: storage}
+      s3: {bucket: acme-streams, region: eu-central-1, credentialsSecret: storage}

@@ -1,5 +1,5 @@
 // The settings that keep Pravega's storage bindings within the limits of their services and clients. Pravega retries a rejected write
-// indefinitely, and the segment container then flushes nothing else.
+// indefinitely, and the segment container then flushes nothing else. With the agent, Azure needs its settings only for a rollback.
 #pragma once
 
 #include <algorithm>

@@ -69,7 +69,7 @@ LedgerWriters ledger_writers(const ServerConfig& segment_store) {
                                                     segment_store.amount("durablelog.checkpoint.commit.length.total")));
   return {segment_store.amount("pravegaservice.container.count"), segment_store.amount("bookkeeper.ledger.size.max") + since_checkpoint,
           std::max(1.0, segment_store.amount("bookkeeper.write.quorum.size")),
-          segment_store.amount("writer.flush.threshold.milliseconds") / 1000};
+          segment_store.amount("writer.flush.threshold.milliseconds") / 1000, segment_store.amount("bookkeeper.ledger.size.max")};
 }
 
 double Capacity::journal_bytes(const BookieVolume& volume) const {
@@ -95,7 +95,7 @@ std::optional<std::int64_t> Capacity::write_rate() const {
   if (std::ranges::none_of(disks.volumes, [](const BookieVolume& volume) { return volume.ledgers > 0; })) return std::nullopt;
   if (lacks_compaction()) return 0;
   const double ledger_seconds = writers.flush_seconds + disks.gc_seconds + (writers.containers > 1 ? disks.compaction_seconds : 0);
-  double rate = 1e15;
+  double rate = writers.safe_rate() > 0 ? writers.safe_rate() : 1e15;
   for (const BookieVolume& volume : disks.volumes) {
     const double room = (static_cast<double>(volume.bytes) - least_size(volume)) * usable_share(volume);
     if (room < 0) return 0;

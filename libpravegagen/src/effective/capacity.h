@@ -41,6 +41,10 @@ struct LedgerWriters {
   double bytes_each = 0;  // The ledger that contains a container's last checkpoint, and the writes since then.
   double replicas = 1;
   double flush_seconds = 0;
+  double ledger_bytes = 0;
+
+  // The writes that queue up during a pause of 10 seconds must fit into one ledger. Otherwise, a segment store can run out of heap.
+  [[nodiscard]] double safe_rate() const { return containers * ledger_bytes / 10; }
 };
 
 [[nodiscard]] BookieDisks bookie_disks(const ServerConfig& bookie);

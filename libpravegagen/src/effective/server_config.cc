@@ -11,6 +11,7 @@
 #include "effective/ensemble.h"
 #include "effective/start_scripts.h"
 #include "graph/images.h"
+#include "model/server_jar.h"
 #include "resources/bookkeeper_cluster.h"
 #include "resources/bookkeeper_image.h"
 #include "resources/component.h"
@@ -227,6 +228,11 @@ const Value* server_container(const Value& workload) {
     if (is_server_container(container.text_at("name"))) return &container;
   }
   return nullptr;
+}
+
+bool has_agent(const Value& pod_spec) {
+  const auto is_agent = [](const Value& volume) { return volume.text_at("name") == server_jar::kVolume; };
+  return std::ranges::any_of(items(at(pod_spec, "volumes")), is_agent);
 }
 
 std::optional<ServerConfig> server_config(const Value& workload, std::string_view namespace_, const FindObject& find) {

@@ -155,6 +155,9 @@ inline constexpr std::string_view kRollingStorage = "ROLLING_STORAGE";
 // Returns the container of a StatefulSet or Deployment that runs one of the four servers, or nullptr.
 [[nodiscard]] const Value* server_container(const Value& workload);
 
+// Whether a pod or a pod template mounts the Java agent.
+[[nodiscard]] bool has_agent(const Value& pod_spec);
+
 // Returns nullopt if the workload runs none of the servers. The result points into `workload`. The namespace can be empty.
 [[nodiscard]] std::optional<ServerConfig> server_config(const Value& workload, std::string_view namespace_, const FindObject& find);
 

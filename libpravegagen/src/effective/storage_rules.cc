@@ -89,6 +89,7 @@ void check_storage_limits(const CheckedServer& server, std::span<const ActivePro
                   "segment container then cannot start again",
                   true);
   }
+  if (has_agent(*config.pod)) return;  // It splits a large write, and leaves a full blob.
   for (const limits::ChunkSize& size : limits::kAzureChunkSizes) {
     if (config.amount(size.key) <= static_cast<double>(size.bytes)) continue;
     require_value(server, properties, size.key, std::to_string(size.bytes),

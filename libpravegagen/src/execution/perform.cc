@@ -124,11 +124,12 @@ class ActionRun {
   Outcome operator()(const op::ReplacePods& one) { return replace_pods(one.first == 0 ? Replacement::ascending : Replacement::descending); }
 
   // A replacement can have the old revision again, so each pod is deleted at most once.
-  Outcome operator()(const op::DeleteBrokenPods& /*one*/) {
+  Outcome operator()(const op::DeleteBrokenPods& one) {
     if (Outcome out = read_pods(); !is_met(out)) return out;
     while (cursor_.next_ordinal < std::ssize(pods_)) {
       const Value& pod = pods_[static_cast<std::size_t>(cursor_.next_ordinal++)];
-      if (is_unready(pod) && !has_latest_revision(pod, object_)) {
+      const bool may_stop = is_unready(pod) || (one.includes_ready && is_pod_ready(pod));
+      if (may_stop && !has_latest_revision(pod, object_)) {
         Outcome out = stop_pod(action_, pod, pods_, cursor_.pods.logs, cluster_, policy_);
         if (!deletes_pod(out)) --cursor_.next_ordinal;
         return out;

@@ -1,4 +1,4 @@
-// The JAR that runs in controllers and segment stores. It contains the identity check and the handover (libpravegagen/java).
+// The JAR that runs in controllers and segment stores. It contains the agent and the handover (libpravegagen/java).
 #pragma once
 
 #include <string_view>

@@ -36,7 +36,9 @@ class ActionFields {
   void describe(op::Label& one) { name("label").field("labels", one.labels); }
   void describe(op::Exec& one) { name("exec").field("container", one.container).field("script", one.script); }
   void describe(op::ReplacePods& one) { name("replacePods").field("replicas", one.replicas).field("first", one.first); }
-  void describe(op::DeleteBrokenPods& one) { name("deleteBrokenPods").field("replicas", one.replicas); }
+  void describe(op::DeleteBrokenPods& one) {
+    name("deleteBrokenPods").field("replicas", one.replicas).flag("includesReady", one.includes_ready);
+  }
   void describe(op::Restart& /*one*/) { name("restart"); }
   void describe(op::SkipIfGone& /*one*/) { name("skipIfGone"); }
   void describe(op::AwaitDeletion& /*one*/) { until("deleted"); }

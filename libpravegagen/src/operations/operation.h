@@ -92,6 +92,7 @@ struct ReplacePods {
 };
 struct DeleteBrokenPods {
   std::int64_t replicas = 0;
+  bool includes_ready = false;
 };
 struct Restart {};
 struct SkipIfGone {};

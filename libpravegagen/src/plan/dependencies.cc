@@ -4,7 +4,6 @@
 #include <optional>
 #include <string_view>
 
-#include "catalog/storage_limits.h"
 #include "effective/server_config.h"
 
 namespace pvg {
@@ -51,14 +50,6 @@ ClientEffect pravega_effect(const effective::ServerConfig& was, const effective:
       Risk::disruptive, is.component == Component::segment_store};
 }
 
-// Returns a note if segments that exist already cannot get the chunk sizes that Azure needs.
-std::string chunk_size_note(const effective::ServerConfig& was, const effective::ServerConfig& is) {
-  const auto shrinks = [&](const storage_limits::ChunkSize& size) { return is.amount(size.key) < was.amount(size.key); };
-  if (is.storage.type != "AZURE" || std::ranges::none_of(storage_limits::kAzureChunkSizes, shrinks)) return {};
-  return "Existing segments keep their chunk size, so their blobs can reach Azure's limit of 50,000 blocks. From now on, run `pravegagen "
-         "apply --restart=segment-store` at least every 14 days.";
-}
-
 bool requires_credentials(const effective::ServerConfig& server) {
   if (server.component == Component::zookeeper) return server.tls && server.text("ssl.clientAuth") == "need";
   return server.property("bookieAuthProviderFactoryClass") != nullptr || (server.tls && server.is_enabled("tlsClientAuthentication"));
@@ -85,7 +76,6 @@ ClientEffect client_effect(const ComparedObject& before, const ObjectIndex& old_
   const std::optional<effective::ServerConfig> is = configuration_of(after, new_objects, live);
   if (!was || !is) return {};
   ClientEffect out = is->product == Product::pravega ? pravega_effect(*was, *is) : storage_effect(*was, *is);
-  if (const std::string note = chunk_size_note(*was, *is); !note.empty()) out.note += (out.note.empty() ? "" : " ") + note;
   out.needs_new_zookeeper = was->zookeeper_tls != is->zookeeper_tls || was->ensemble.written.value != is->ensemble.written.value;
   return out;
 }

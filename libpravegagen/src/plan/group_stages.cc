@@ -18,6 +18,7 @@
 #include "plan/ensemble_size.h"
 #include "plan/expectation.h"
 #include "plan/gates.h"
+#include "plan/joint_restart.h"
 #include "plan/ledger_directories.h"
 #include "plan/live_claims.h"
 #include "plan/placement_order.h"
@@ -285,6 +286,7 @@ class GroupPlanner {
                              (!what.new_claims.empty() || finishes_claims || repels_new_pods(*change.before, after, state_.live));
     const std::optional<std::int64_t> replicas = is_stepwise || grows_later ? what.replicas_before : what.replicas_after;
     const bool holds = roll_out(after, what, what.replicas_before, replicas, finishes_claims, stage);
+    if (what.pods) restart_scanning_stores(change, replicas.value_or(1), state_, stage);
     const bool only_waits = stage.gates.size() == 1 && !stage.gates.back().is<op::ReplacePods>() && !what.pods && !what.shrinks();
     if (only_waits && !resized_ && !is_stepwise && !grows_later && state_.live.has_down_pod(after) && !delays_others(after, state_) &&
         !state_.out.accepts_missing_pods) {

@@ -27,6 +27,7 @@ Diagnostic omission(const ComparedObject& object, std::string message) {
 bool is_extra_step(const Action& action, const ComparedObject* before, const ComparedObject& after) {
   if (action.is<op::ReplacePods>())
     return updates_on_delete(after.tree) || (before != nullptr && claim_templates(*before) != claim_templates(after));
+  if (const auto* deletion = std::get_if<op::DeleteBrokenPods>(&action.operation)) return deletion->includes_ready;
   return action.is<op::Restart>() || (action.is<op::Scale>() && action.preconditions.replicas.size() > 1);
 }
 

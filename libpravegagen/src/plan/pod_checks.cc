@@ -83,7 +83,8 @@ class PodChecks {
   }
 
   Stops pods_stopped_by(const Action& action, const ComparedObject& workload, bool is_rollback) {
-    if (action.is<op::DeleteBrokenPods>()) return Stops::broken_pods;
+    if (const auto* deletion = std::get_if<op::DeleteBrokenPods>(&action.operation))
+      return deletion->includes_ready ? Stops::each_pod : Stops::broken_pods;
     if (action.is<op::ReplacePods>() || action.is<op::Restart>())
       return workload.kind == "StatefulSet" ? Stops::each_pod : Stops::by_rollout;
     // The bookies of a StatefulSet without replicas have been decommissioned.

@@ -240,8 +240,9 @@ class ActionText {
 
   void print(const op::ReplacePods& one) { replace_pods(one.first == 0 ? "ascending" : "descending"); }
 
-  void print(const op::DeleteBrokenPods& /*one*/) {
+  void print(const op::DeleteBrokenPods& one) {
     define_stop_checks();
+    if (one.includes_ready) return poll("delete_broken_pods", {object_.name, "ready"});
     poll("delete_broken_pods", {object_.name});
   }
 

@@ -20,16 +20,33 @@ namespace pvg::hardened {
 
 namespace {
 
-// Returns the requested size, up to the default size.
-std::int64_t counted_bytes(const std::optional<Value>& claim) {
-  constexpr std::int64_t kDefaultVolume = 10 * kGibi;
+constexpr std::int64_t kDefaultVolume = 10 * kGibi;
+
+std::int64_t requested_bytes(const std::optional<Value>& claim) {
   const std::optional<Quantity> size = claim ? quantity_of(storage_request(*claim)) : std::nullopt;
-  return size ? std::min(size->value(), kDefaultVolume) : kDefaultVolume;
+  return size ? size->value() : kDefaultVolume;
 }
+
+// The files of a bookie gain nothing from a larger volume.
+std::int64_t counted_bytes(const std::optional<Value>& claim) { return std::min(requested_bytes(claim), kDefaultVolume); }
 
 // Rounds down to a power of two, so that most changes of a small volume leave the result unchanged.
 std::int64_t file_bytes(std::int64_t share, std::int64_t least_mebi, std::int64_t most_mebi) {
   return static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(std::clamp(share / kMebi, least_mebi, most_mebi)))) * kMebi;
+}
+
+// One ledger of each container fits into a quarter of a bookie's ledger volumes. Ledgers are as large as that permits, up to Pravega's
+// default, because a segment store can run out of heap if the writes that queue up during a pause exceed one ledger.
+std::int64_t ledger_bytes(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper) {
+  std::int64_t volume = kDefaultVolume;
+  std::int64_t volumes = 1;
+  if (bookkeeper != nullptr) {
+    const BookkeeperStorage& storage = value_or_empty(bookkeeper->spec.storage);
+    volume = requested_bytes(storage.ledger_volume_claim_template);
+    if (storage.layout != "shared") volumes = std::ssize(directory_paths(kLedgerDirectories, value_or_empty(bookkeeper->spec.options)));
+  }
+  const std::int64_t share = volume / 4 / std::max<std::int64_t>(segment_containers(pravega), 1);
+  return file_bytes(std::min(share, kGibi) * volumes, 32, 1024);
 }
 
 bool mentions_text(const Value& value, std::string_view text) {
@@ -186,11 +203,7 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   const auto offer = [&](std::string_view key, std::int64_t value) { offered.offer(key, std::to_string(value)); };
   add_storage_settings(value_or_empty(pravega.longterm_storage), links, memory.heap, offered);
   const std::int64_t direct_memory = memory.direct;
-  const BookkeeperResource* bookkeeper = links.bookkeeper;
-  const std::int64_t volume =
-      counted_bytes(bookkeeper == nullptr ? std::nullopt : value_or_empty(bookkeeper->spec.storage).ledger_volume_claim_template);
-  // Ledgers are as large as the volume permits, because each one lengthens the container's next start (SystemJournal scans its epoch).
-  const std::int64_t ledger = file_bytes(volume / 4 / std::max<std::int64_t>(segment_containers(pravega), 1), 32, 512);
+  const std::int64_t ledger = ledger_bytes(pravega, links.bookkeeper);
   offer("bookkeeper.ledger.size.max", ledger);
   // A container keeps the writes since its last checkpoint on the bookies, and it cannot start unless they fit into the cache. By default,
   // they can be 300 MiB.

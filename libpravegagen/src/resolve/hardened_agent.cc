@@ -1,4 +1,4 @@
-// The Java agent that checks the cluster's identity in controllers and segment stores.
+// The Java agent of controllers and segment stores.
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -37,7 +37,7 @@ bool add_agent_to_own_options(Value::List& env) {
 ConfigModel agent_config(const PravegaResource& resource, const Platform& platform) {
   return {names::agent_config(resource.name),
           instance_labels(App::pravega, "", resource.name, platform),
-          {{"README", "The JAR has the identity check and the handover. Its source is libpravegagen/java in pravegagen."}}};
+          {{"README", "The JAR has the Java agent of the servers, and the handover. Its source is libpravegagen/java in pravegagen."}}};
 }
 
 // The checksum of the pods omits the JAR, because each start and each handover reads the current file.

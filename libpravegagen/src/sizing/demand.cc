@@ -146,8 +146,11 @@ std::string demand_text(const Demand& demand) {
     line("segment containers",
          std::to_string(one.count) + " in PravegaCluster \"" + one.cluster + "\" (immutable; segment stores beyond this number are idle)");
     if (const std::optional<std::int64_t> rate = one.capacity.write_rate()) {
+      const bool has_small_ledgers = *rate == static_cast<std::int64_t>(one.capacity.writers.safe_rate()) && *rate > 0;
+      const std::string limit =
+          has_small_ledgers ? "a ledger, which follows the bookies' volumes unless you set it" : "the bookies' volumes";
       line("sustained writes", *rate < one.capacity.disk_rate()
-                                   ? effective::write_rate_text(*rate) + ", limited by the size of the bookies' volumes"
+                                   ? effective::write_rate_text(*rate) + ", limited by the size of " + limit
                                    : effective::write_rate_text(one.capacity.disk_rate()) + " with all bookies up, if each writes " +
                                          std::to_string(effective::kBookieRate / 1'000'000) + " MB/s");
     }

@@ -92,7 +92,7 @@ $store_java$pravega_metrics    options:
       bookkeeper.ensemble.size: "$copies"
       bookkeeper.write.quorum.size: "$copies"
       bookkeeper.ack.quorum.size: "$copies"
-$ledger_size    # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
+    # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
     longtermStorage:
 $storage)";
 
@@ -107,9 +107,6 @@ constexpr std::string_view kShared = R"(
           # FILL IN: a StorageClass that supports ReadWriteMany (NFS, CephFS, a cloud file share), unless the default StorageClass does.
           # storageClassName: shared
 )";
-
-constexpr std::string_view kLargeLedgers =
-    "      bookkeeper.ledger.size.max: \"1073741824\"   # Large ledgers need large volumes, but segment stores restart faster.\n";
 
 constexpr std::string_view kStarterPolicies =
     R"(  networkPolicy:   # Your network plugin must enforce NetworkPolicies. Otherwise, any pod can read and delete the data.
@@ -166,11 +163,10 @@ constexpr SizeRow kSizeRows[] = {
     {"stores", {"1", "2", "4"}},
     {"store_cpu", {"200m", "500m", "1"}},
     {"store_memory", {"2Gi", "3Gi", "8Gi"}},
-    {"store_java", {"    segmentStoreJVMOptions: [-Xmx512m, \"-XX:MaxDirectMemorySize=640m\"]\n", "", ""}},
+    {"store_java", {"    segmentStoreJVMOptions: [-Xmx512m, \"-XX:MaxDirectMemorySize=896m\"]\n", "", ""}},
     {"containers", {"1", "8", "16"}},
     {"buckets", {"4", "8", "8"}},
     {"copies", {"1", "2", "3"}},
-    {"ledger_size", {"", kLargeLedgers, kLargeLedgers}},
     {"long_term", {"10Gi", "100Gi", "1Ti"}},
     {"long_term_protection",
      {"        deletionProtection: false   # Deleting the manifests or the namespace deletes all streams. Remove this line to keep them.\n",

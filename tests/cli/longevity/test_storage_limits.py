@@ -66,21 +66,16 @@ def test_operator_mode_only_warns(name, route):
     ("GCP", {"pravegaservice.threadPool.storage.size": "33"}, 1),
     ("AZURE", {"storage.appends.enable": "true"}, 0),
     ("AZURE", {"storage.appends.enable": "false"}, 1),
-    ("AZURE", {"writer.maxRolloverSizeBytes": "4194305"}, 1),
-    ("AZURE", {"attributeindex.attributeSegment.rolling.size.bytes": "4194304"}, 1),
-    ("AZURE", {"writer.flush.size.bytes.max": "4194304"}, 0),
-    ("AZURE", {"writer.maxFlushSizeBytes": "4194305"}, 1)])
+    ("AZURE", {"writer.maxRolloverSizeBytes": "4194305", "writer.maxFlushSizeBytes": "4194305"}, 0)])
 def test_option_takes_precedence_and_is_checked(name, options, count):
     assert warnings({STORAGE: FIELDS[name], f"{PV}.options": options}) == [f'spec.pravega.options["{next(iter(options))}"]'] * count
 
 
-def test_plan_names_the_restarts_that_existing_azure_segments_need(tmp_path):
-    azure = {STORAGE: FIELDS["AZURE"]}
-    previous = {f"{PV}.options": {"storage.appends.enable": "false", "writer.rollover.size.bytes.max": "134217728"},
-                f"{CONFIG}.lint.waivers": [{"check": "PVG1528", "reason": "the settings of an earlier release"}]}
-    (tmp_path / "live.json").write_text(run({**azure, **previous}, "render", "-o", "list").stdout)
-    plan = run(azure, "plan", "--live", tmp_path / "live.json")
-    assert "at least every 14 days" in " ".join(plan.stdout.split()), plan
+@pytest.mark.parametrize(("option", "count"), [("writer.flush.size.bytes.max=4194304", 0), ("writer.maxFlushSizeBytes=4194305", 1)])
+def test_large_blocks_need_the_agent(option, count):
+    options = dict(one.removeprefix("-D").split("=") for one in (*NEEDED["AZURE"], option))
+    done = run({**REQUIRED_BY_OPERATOR, **ROUTES["custom variable"]("AZURE"), f"{PV}.options": options}, "render", "--mode=operator")
+    assert done.stderr.count("warning[PVG1527]") == count
 
 
 @pytest.mark.parametrize("appends", ["true", "false"])

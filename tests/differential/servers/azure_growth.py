@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Usage: azure_growth.py PRAVEGAGEN
 
-Runs a real segment container with the rendered options on Pravega's Azure binding, and extrapolates its snapshot and its blobs to five years.
+Runs a real segment container with the rendered options on Pravega's Azure binding without the agent, and extrapolates its snapshot and its blobs to five years.
 A period stands for Pravega's flush interval of 30 seconds. docs/performance.md describes the scaling.
 """
 import json
@@ -20,7 +20,6 @@ BLOCK_BYTES, BLOCK_COUNT = 4 * MIB, 50_000
 PERIODS_PER_DAY = 2880
 FIVE_YEARS = 1826 * PERIODS_PER_DAY
 DATA, METADATA, INDEX = "writer.rollover.size.bytes.max", "storage.metadata.rollover.size.bytes.max", "attributeindex.attributeSegment.rolling.size.bytes"
-WITHOUT_APPENDS = {"storage.appends.enable": "false", INDEX: 4 * MIB}  # The options of commit 7c1c3eb2.
 SCALE = 128
 EVENT_BYTES = 108  # An event of 100 bytes, with its header.
 ACCELERATED = {"pravegaservice.container.count": 1, "pravegaservice.cache.size.max": 512 * MIB, "pravegaservice.threadPool.core.size": 2,
@@ -83,18 +82,7 @@ def quiet(options):
             check("quiet: blocks of a blob", most_blocks(last, options), BLOCK_COUNT)]
 
 
-def upgraded(options):
-    """Data that was written without appends keeps its chunk size, so only a restart limits the blocks of its blobs."""
-    write = f"write 240 1 {EVENT_BYTES} 0"
-    _, old, _, new, _, restarted = run(start(WITHOUT_APPENDS), write, start(options), write, start(options), write)
-    events = {name: blocks for name, (_, blocks) in restarted["blobs"].items() if "#epoch.0.E-" in name}
-    assert sorted(events.values())[-3:] == [1, 240, 240], "a restart must start a new blob"
-    most = max(blocks for name, (_, blocks) in new["blobs"].items() if "#epoch" in name)
-    return [check("upgraded: bytes of the snapshot, against those before the upgrade", new["snapshot"], old["snapshot"]),
-            check("upgraded: blocks of a blob after 14 days without a restart", most * 14 * PERIODS_PER_DAY // 240, BLOCK_COUNT)]
-
-
 if __name__ == "__main__":
     rendered = rendered_options(sys.argv[1])
-    results = [passed for case in (busy, quiet, upgraded) for passed in case(rendered)]
+    results = [passed for case in (busy, quiet) for passed in case(rendered)]
     sys.exit(0 if all(results) else 1)

@@ -5,6 +5,7 @@ import contextlib
 import time
 
 import pytest
+from harness.agent_servers import Servers
 from harness.cluster import HERE
 from harness.runner import Runner, marks_of
 
@@ -15,6 +16,12 @@ TIMES = HERE / "seconds.tsv"
 def runner(request, pravegagen):
     with contextlib.closing(Runner(pravegagen, request.session.items, request.config.getoption("logs"))) as shared:
         yield shared
+
+
+@pytest.fixture(scope="module")
+def servers(tmp_path_factory, pravegagen):
+    with contextlib.ExitStack() as cleanup:
+        yield Servers(tmp_path_factory.mktemp("agent"), pravegagen, cleanup)
 
 
 @pytest.fixture

@@ -42,6 +42,7 @@ node_lane(identity weekly "wrong settings and foreign storage stop at the first 
 node_lane(installation weekly "the tutorial, kustomize, Helm, Argo CD and a service mesh" nodes)
 node_lane(kept-storage weekly "long-term storage after kubectl, Helm or the operator has deleted the objects" nodes)
 node_lane(network weekly "NetworkPolicies and two namespaces" nodes)
+node_lane(old-clusters weekly "10,000 ledgers, full blobs in Azure and exhausted direct memory" nodes)
 node_lane(operator-nodes weekly "the operator" nodes)
 node_lane(repairs weekly "lost nodes and volumes" nodes)
 node_lane(scaling weekly "servers are removed and moved" nodes)

@@ -11,16 +11,11 @@ import io.pravega.segmentstore.contracts.AttributeUpdateCollection;
 import io.pravega.segmentstore.contracts.AttributeUpdateType;
 import io.pravega.segmentstore.contracts.Attributes;
 import io.pravega.segmentstore.contracts.SegmentType;
-import io.pravega.segmentstore.contracts.StreamSegmentInformation;
 import io.pravega.segmentstore.contracts.StreamSegmentStore;
 import io.pravega.segmentstore.server.store.ServiceBuilder;
 import io.pravega.segmentstore.server.store.ServiceBuilderConfig;
-import io.pravega.segmentstore.storage.DurableDataLogFactory;
-import io.pravega.segmentstore.storage.Storage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorageConfig;
-import io.pravega.segmentstore.storage.metadata.ChunkMetadataStore;
-import io.pravega.segmentstore.storage.mocks.InMemoryDurableDataLogFactory;
 import io.pravega.storage.azure.AzureChunkStorage;
 import io.pravega.storage.azure.AzureClient;
 import io.pravega.storage.azure.AzureSimpleStorageFactory;
@@ -43,7 +38,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import reactor.core.publisher.Flux;
@@ -54,7 +48,7 @@ import reactor.core.publisher.Mono;
  * prints one line of JSON with the size of the last snapshot, and the bytes and blocks of every blob.
  *
  * <pre>
- * start KEY=VALUE...                      Starts or restarts the container with these options.
+ * start KEY=VALUE...                      Starts the container with these options.
  * write PERIODS SEGMENTS BYTES ROLLOVER   In each period, appends BYTES to each segment, and waits for the flush.
  * </pre>
  */
@@ -74,15 +68,8 @@ public class AzureContainer implements AzureClient {
     private final Map<String, Blob> blobs = new HashMap<>();
     private final Set<String> segments = new HashSet<>();
     private final Semaphore flushedBytes = new Semaphore(0);
-    private final DurableDataLogFactory log = new InMemoryDurableDataLogFactory(Executors.newScheduledThreadPool(1)) {
-        @Override
-        public void close() {
-            // The log outlasts a restart.
-        }
-    };
     private final AttributeId writer = AttributeId.randomUUID();
     private ServiceBuilder server;
-    private ChunkMetadataStore metadata;
     private long events;
     private long snapshotBytes;
 
@@ -157,41 +144,16 @@ public class AzureContainer implements AzureClient {
 
     @Override
     public void close() {
-        // The blobs outlast a restart.
-    }
-
-    /** A block that the store has written but not yet recorded would be written again after the restart. */
-    private void stop() throws Exception {
-        StreamSegmentStore store = server.createStreamSegmentService();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        for (String name : segments) {
-            while (true) {
-                StreamSegmentInformation info = (StreamSegmentInformation) store.getStreamSegmentInfo(name, TIMEOUT).get();
-                if (info.getStorageLength() == info.getLength()) break;
-                if (System.nanoTime() > deadline) throw new IOException("The last flush has not been recorded.");
-                Thread.sleep(10);
-            }
-        }
-        server.close();
-        // A new container numbers its metadata transactions from the current time in milliseconds, and fails if a record has a higher number.
-        // This run is fast enough to get ahead of the clock.
-        Thread.sleep(Math.max(0, metadata.beginTransaction(true, STREAM).getVersion() - System.currentTimeMillis()));
+        // The blobs are only in memory.
     }
 
     private void start(String options) throws Exception {
-        if (server != null) stop();
         Properties properties = new Properties();
         properties.load(new StringReader(options.replace(' ', '\n')));
         server = ServiceBuilder.newInMemoryBuilder(ServiceBuilderConfig.builder().include(properties).build());
-        server.withDataLogFactory(setup -> log).withStorageFactory(setup -> {
+        server.withStorageFactory(setup -> {
             AzureStorageConfig azure = setup.getConfig(AzureStorageConfig::builder);
             return new AzureSimpleStorageFactory(setup.getConfig(ChunkedSegmentStorageConfig::builder), azure, setup.getStorageExecutor()) {
-                @Override
-                public Storage createStorageAdapter(int container, ChunkMetadataStore store) {
-                    metadata = store;
-                    return super.createStorageAdapter(container, store);
-                }
-
                 @Override
                 public ChunkStorage createChunkStorage() {
                     return new AzureChunkStorage(AzureContainer.this, azure, getExecutor(), true);

@@ -18,12 +18,17 @@ S3_SIGNATURE = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/
 AZURITE_KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="  # This is the emulator's published key.
 
 
-def start_server(site: Deployment, program: str, port: int, *arguments: object) -> None:
+def limited_azurite(blocks: int) -> tuple[str, ...]:
+    """Returns the start of a command for Azurite, whose blobs then have room for this many blocks."""
+    return "env", f"AZURE_BLOCKS={blocks}", "node", "--require", str(NODES / "azure_limits.cjs")
+
+
+def start_server(site: Deployment, program: str, port: int, *arguments: object, prefix: tuple[str, ...] = ()) -> None:
     """The server writes its log to the file `log` of the directory `storage`, and ends with the cluster."""
     path = subprocess.check_output([NODES / "stores.sh", program], text=True).strip()
     log_file = site.directory("storage") / "log"
     with log_file.open("w") as log:
-        subprocess.Popen([K, "--sh", path, *map(str, arguments)], stdout=log, stderr=log)
+        subprocess.Popen([K, "--sh", *prefix, path, *map(str, arguments)], stdout=log, stderr=log)
     try:
         site.cluster.inside("socat", "-u", "/dev/null", f"tcp:{OUTSIDE}:{port},retry=300")
     except Failed:
@@ -43,10 +48,17 @@ def s3(site: Deployment, **fields: str) -> Settings:
     return {STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3", "endpoint": start_s3(site), **fields}}}
 
 
-def azure(site: Deployment) -> Settings:
+def distant_s3(site: Deployment) -> Settings:
+    """Each request takes at least 10 ms."""
+    port, target = next(PORTS), start_s3(site).rpartition(":")[2]
+    subprocess.Popen([K, "--sh", NODES / "delay.py", OUTSIDE, str(port), target], stderr=subprocess.DEVNULL)
+    return {STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3", "endpoint": f"http://{OUTSIDE}:{port}"}}}
+
+
+def azure(site: Deployment, blocks: int = 50_000) -> Settings:
     port = next(PORTS)
     start_server(site, "azurite-blob", port, "--blobHost", OUTSIDE, "--blobPort", port, "--location", site.directory("storage"),
-                 "--skipApiVersionCheck", "--disableTelemetry")
+                 "--skipApiVersionCheck", "--disableTelemetry", prefix=limited_azurite(blocks))
     endpoint = f"http://{OUTSIDE}:{port}/devstoreaccount1"
     site.apply(secret("storage", {"CONNECTION_STRING": f"DefaultEndpointsProtocol=http;AccountName=devstoreaccount1;AccountKey={AZURITE_KEY};BlobEndpoint={endpoint};"}))
     return {STORAGE: {"azure": {"container": "streams", "credentialsSecret": "storage", "endpoint": endpoint}}, **options({"azure.container.create": "true"})}

@@ -1,0 +1,67 @@
+"""Runs the rendered agent's changes to a segment store without Kubernetes: the journal scan, Azure's blocks and the direct memory."""
+from __future__ import annotations
+
+import re
+import statistics
+import tempfile
+
+import pytest
+from harness.agent_servers import STORAGE_TYPES, Cluster, finish
+
+JOURNAL = "_system/containers/_sysjournal"
+ONE_CONTAINER = {"pravegaservice.container.count": 1, "pravegaservice.cache.size.max": 64 << 20, "writer.flush.threshold.milliseconds": 50,
+                 "writer.read.timeout.milliseconds.min": 10, "pravegaservice.service.listener.host.nameOrIp": "localhost"}
+LOG_BOOT = """<configuration><appender name="OUT" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender>
+<logger name="io.pravega.segmentstore.storage.chunklayer.SystemJournal" level="INFO"/><root level="OFF"><appender-ref ref="OUT"/></root></configuration>"""
+
+
+def restarts(cluster, *ledgers):
+    (cluster.servers.directory / "boot.xml").write_text(LOG_BOOT)
+    return finish(cluster.program("Restarts", *ledgers, changes={**ONE_CONTAINER, "logback.configurationFile": "boot.xml"}))
+
+
+@pytest.mark.parametrize(("storage", "profile"), STORAGE_TYPES)
+def test_start_does_not_depend_on_ledgers(servers, storage, profile):
+    """The first two starts load the classes. Pravega counts each name that it looks up as a journal."""
+    output = restarts(Cluster(servers, storage, profile), 0, 10_000, *[0, 10_000] * 3)
+    lookups = [int(count) for count in re.findall(r"BOOT complete - applied \d+ records in (\d+) journals", output)]
+    new, old = (statistics.median(map(int, re.findall(rf"after {ledgers} ledgers in (\d+) ms", output)[1:])) for ledgers in (0, 10_000))
+    print(f"\n{storage} with {profile}: a start takes {new} ms, and {old} ms after 10,000 ledgers; lookups: {lookups}")
+    assert len(lookups) == 8 and max(lookups) < 100, output
+    assert "cannot patch" not in output and "one by one" not in output, output
+
+
+@pytest.mark.parametrize("storage", ["S3", "EXTENDEDS3"])
+def test_scan_finds_a_file_on_the_second_page(servers, storage):
+    cluster = Cluster(servers, storage)
+    cluster.start(ONE_CONTAINER)
+    cluster.chunk("create", *(f"{JOURNAL}.epoch2.container10.file{number}" for number in range(1010)), f"{JOURNAL}.epoch500.container0.snapshot1")
+    assert re.findall(r"skips the epochs (\d+) to (\d+)", restarts(cluster, 0, 1000)) == [("2", "499"), ("501", "1000")]
+
+
+def test_recoveries_are_those_of_pravega(servers):
+    cluster = Cluster(servers)
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as directory:
+        runs = [cluster.program("io.pravega.storage.filesystem.Recoveries", f"{directory}/{has_agent}", 400, has_agent=has_agent) for has_agent in (False, True)]
+        plain, patched = (finish(run, seconds=600) for run in runs)
+    expected = re.findall(r"(?m)^seed .*", plain)
+    assert re.findall(r"(?m)^seed .*", patched) == expected
+    complete = [line for line in expected if "failed with" not in line]
+    with_stale_owner = [line for line in complete if ", 0 stale" not in line]
+    print(f"\n{len(expected)} recoveries, {len(complete)} complete, {len(with_stale_owner)} with a stale owner, {patched.count('skips the')} skips")
+    assert len(with_stale_owner) >= 200 and patched.count("skips the") >= 200 and "skips the" not in plain
+
+
+def test_azure_accepts_a_write_above_one_block(servers):
+    """The snapshot of a segment container is one write."""
+    cluster = Cluster(servers, "AZURE")
+    assert "equal: true" in finish(cluster.program("Chunks", "large", "first"))
+    assert "RequestEntityTooLarge" in finish(cluster.program("Chunks", "large", "second", has_agent=False), 1)
+
+
+def test_only_lasting_exhaustion_of_direct_memory_ends_the_server(servers):
+    cluster = Cluster(servers)
+    cluster.start()
+    overloaded, exhausted = (cluster.program("Buffers", *seconds) for seconds in ((40, 40), (90,)))
+    assert "no free direct memory for 60 seconds" in finish(exhausted, 3)
+    finish(overloaded)
