@@ -59,12 +59,21 @@ def excused_peers(world, stopped, down):
     return {name for name in down if name not in desired or (bookkeeper.ids_of(name) and not bookkeeper.ids_of(name) & bookkeeper.cookies)}
 
 
+def has_agent(pod):
+    return any(volume.get("name") == "pravega-agent" for volume in pod["spec"].get("volumes", ()))
+
+
 def disruption(world, state, old, new):
     """Describes how a write exceeds a PodDisruptionBudget or costs the quorum, if it does."""
     if not (pods := [pod for pod in stopped_pods(world, state, old, new) if serves(state, pod.name)]):
         return None
     # All pods must release a deleted PVC that they share before it can be recreated.
     if any(is_deleting(state[PVC, name]) and is_retained(state, name) for name in claims_of(pods[0]) if (PVC, name) in state):
+        return None
+    # Segment stores without the agent stop together, which the plan must announce.
+    owner = state.get(("StatefulSet", pods[0].name.rpartition("-")[0]))
+    if new is None and not has_agent(pods[0]) and owner and has_agent(owner["spec"]["template"]):
+        world.has_paused_writes |= sum(serves(state, name) for name in pod_names(owner)) < len(pod_names(owner))
         return None
     stopped = [pod.name for pod in pods]
     workloads = [new if new and name == old.name else obj for (kind, name), obj in state.items()

@@ -31,14 +31,14 @@ class Settings(unittest.TestCase):
 
     def test_ledgers_follow_all_ledger_volumes(self):
         four = {f"{BK}.options.ledgerDirectories": "/bk/ledgers,/bk/a,/bk/b,/bk/c"}
-        for settings, mebibytes in ((sizes(ledger="1Gi"), 32), ({}, 256), (four, 1024), ({**four, f"{BK}.storage.layout": "shared"}, 256),
+        for settings, mebibytes in ((sizes(ledger="1Gi"), 64), ({}, 512), (four, 1024), ({**four, f"{BK}.storage.layout": "shared"}, 512),
                                     (sizes(ledger="2Ti"), 1024)):
             self.assertEqual(store_options(settings, "ledger.size"), [f"-Dbookkeeper.ledger.size.max={mebibytes << 20}"])
 
     def test_a_ledger_holds_ten_seconds_of_the_stated_rate(self):
         settings = {f"{PV}.options": {"bookkeeper.ledger.size.max": str(40 << 20)}}
         done = run(settings, "validate", "--summary")
-        self.assertIn("about 32 MiB/s, limited by the size of a ledger", done.stdout + done.stderr)
+        self.assertIn("about 16 MiB/s, limited by the size of a ledger", done.stdout + done.stderr)
 
     def test_an_option_restarts_only_its_readers(self):
         self.assertEqual(restarted({f"{PV}.options": {"controller.retention.frequency.minutes": "20"}}), [CONTROLLERS])

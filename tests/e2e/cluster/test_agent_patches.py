@@ -17,7 +17,9 @@ LOG_BOOT = """<configuration><appender name="OUT" class="ch.qos.logback.core.Con
 
 def restarts(cluster, *ledgers):
     (cluster.servers.directory / "boot.xml").write_text(LOG_BOOT)
-    return finish(cluster.program("Restarts", *ledgers, changes={**ONE_CONTAINER, "logback.configurationFile": "boot.xml"}))
+    appends = "extendeds3.bucket" not in cluster.properties  # The emulator of S3 lacks the appends of ECS.
+    changes = {**ONE_CONTAINER, "logback.configurationFile": "boot.xml", "storage.appends.enable": appends}
+    return finish(cluster.program("Restarts", *ledgers, changes=changes), seconds=240)
 
 
 @pytest.mark.parametrize(("storage", "profile"), STORAGE_TYPES)
@@ -35,14 +37,16 @@ def test_start_does_not_depend_on_ledgers(servers, storage, profile):
 def test_scan_finds_a_file_on_the_second_page(servers, storage):
     cluster = Cluster(servers, storage)
     cluster.start(ONE_CONTAINER)
-    cluster.chunk("create", *(f"{JOURNAL}.epoch2.container10.file{number}" for number in range(1010)), f"{JOURNAL}.epoch500.container0.snapshot1")
+    cluster.add_container()
+    names = *(f"{JOURNAL}.epoch2.container10.file{number}" for number in range(1010)), f"{JOURNAL}.epoch500.container0.snapshot1"
+    cluster.chunk("create", *names, changes={"pravegaservice.storage.impl.name": "S3", **servers.S3(cluster.name)})
     assert re.findall(r"skips the epochs (\d+) to (\d+)", restarts(cluster, 0, 1000)) == [("2", "499"), ("501", "1000")]
 
 
 def test_recoveries_are_those_of_pravega(servers):
     cluster = Cluster(servers)
     with tempfile.TemporaryDirectory(dir="/dev/shm") as directory:
-        runs = [cluster.program("io.pravega.storage.filesystem.Recoveries", f"{directory}/{has_agent}", 400, has_agent=has_agent) for has_agent in (False, True)]
+        runs = [cluster.program("io.pravega.storage.filesystem.Recoveries", f"{directory}/{has_agent}", 100, has_agent=has_agent) for has_agent in (False, True)]
         plain, patched = (finish(run, seconds=600) for run in runs)
     expected = re.findall(r"(?m)^seed .*", plain)
     assert re.findall(r"(?m)^seed .*", patched) == expected

@@ -47,6 +47,7 @@ def create_pod(cluster, workload, name):
                 "labels": {**template["metadata"]["labels"], "controller-revision-hash": revision}}
     containers = [{"name": one["name"], "image": one["image"]} for one in template["spec"]["containers"]]
     volumes = [{"persistentVolumeClaim": {"claimName": claim}} for claim in (*claim_names(workload, name), *claims_of(template))]
+    volumes += [one for one in template["spec"].get("volumes", ()) if one["name"] == "pravega-agent"]
     spec = {"containers": containers, "volumes": volumes, "subdomain": workload["spec"].get("serviceName")}
     pod = create_for(cluster, workload, "Pod", metadata, {key: value for key, value in spec.items() if value})
     cluster.mounts[pod.uid] = claim_names(workload, name)

@@ -106,7 +106,9 @@ class Servers:
         self._serve("127.0.0.2:443", NODES / "tokens.py", "127.0.0.2", *files)
         return lambda prefix: {"gcp.bucket": "streams", "gcp.prefix": f"{prefix}/", "gcp.account.type": "service_account", "gcp.project.id": "streams",
                                "gcp.private.key.id": 1, "gcp.private.key": key, "gcp.client.email": "pravega@example.com", "gcp.client.id": 2,
-                               "javax.net.ssl.trustStore": authority.folder / "truststore.jks"}
+                               "javax.net.ssl.trustStore": authority.folder / "truststore.jks",
+                               # With this emulator, Google's client closes reused connections during uploads, also without the agent.
+                               "http.keepAlive": "false"}
 
     @functools.cached_property
     def HDFS(self):

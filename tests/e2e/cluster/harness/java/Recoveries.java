@@ -1,6 +1,7 @@
 package io.pravega.storage.filesystem;
 
 import io.pravega.segmentstore.storage.SegmentHandle;
+import io.pravega.segmentstore.storage.SegmentRollingPolicy;
 import io.pravega.segmentstore.storage.chunklayer.AbstractTaskQueueManager;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorageConfig;
@@ -11,7 +12,6 @@ import io.pravega.segmentstore.storage.metadata.ChunkMetadata;
 import io.pravega.segmentstore.storage.metadata.MetadataTransaction;
 import io.pravega.segmentstore.storage.metadata.SegmentMetadata;
 import io.pravega.segmentstore.storage.mocks.InMemoryMetadataStore;
-import io.pravega.segmentstore.storage.SegmentRollingPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -65,6 +65,7 @@ public class Recoveries {
         final ChunkedSegmentStorage storage;
         CompletableFuture<?> current;
         int writesLeft;
+        int interruptions = 12;  // A recovery would follow a stale owner that never stops.
         boolean isDead;
 
         Owner() throws Exception {
@@ -90,7 +91,7 @@ public class Recoveries {
         /** A file exists before its content, so a dead owner can leave an empty one. */
         @Override
         FileChannel getFileChannel(Path path, StandardOpenOption option) throws IOException {
-            if (option == StandardOpenOption.WRITE && --writesLeft == 0 && choices.nextInt(4) == 0) isDead = true;
+            if (option == StandardOpenOption.WRITE && --writesLeft == 0 && own == epoch && choices.nextInt(4) == 0) isDead = true;
             if (isDead) throw new IOException("killed");
             return super.getFileChannel(path, option);
         }
@@ -98,7 +99,8 @@ public class Recoveries {
         @Override
         long getFileSize(Path path) throws IOException {
             boolean findsJournal = path.toString().contains("_sysjournal") && Files.exists(path);
-            if (findsJournal && own == epoch && !current.isDone()) stale.forEach(owner -> owner.work(owner.choices.nextInt(3)));
+            boolean isRecovering = own == epoch && !current.isDone();
+            if (findsJournal && isRecovering && interruptions-- > 0) stale.forEach(owner -> owner.work(owner.choices.nextInt(3)));
             return super.getFileSize(path);
         }
 

@@ -11,6 +11,7 @@ import io.pravega.segmentstore.storage.StorageLayoutType;
 import io.pravega.segmentstore.storage.mocks.InMemoryDurableDataLogFactory;
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * `Restarts LEDGERS...` starts one segment container on the storage that the system properties select, with its log in memory. Before each
@@ -47,7 +48,10 @@ public class Restarts {
             while (((StreamSegmentInformation) store.getStreamSegmentInfo(name, TIMEOUT).get()).getStorageLength() != BYTES) Thread.sleep(20);
         }
         // Closing the whole server would wait for the timers of Pravega 0.10.
-        new ServiceBuilder.ComponentSetup(server).getContainerRegistry().close();
+        ServiceBuilder.ComponentSetup parts = new ServiceBuilder.ComponentSetup(server);
+        parts.getContainerRegistry().close();
+        parts.getStorageExecutor().shutdownNow();
+        parts.getStorageExecutor().awaitTermination(10, TimeUnit.SECONDS);
     }
 
     public static void main(String[] arguments) {
