@@ -16,8 +16,8 @@ from harness.workload import restart_store, run_steps
 
 LAST_THAT_SCANS = "a4d1476d"
 # Frequent checkpoints keep the number of ledgers that a start must read as low as with large ledgers.
-TINY_LEDGERS = options({"bookkeeper.ledger.size.max": 16 << 10, "durablelog.checkpoint.commit.count.min": 20,
-                        "durablelog.checkpoint.commit.threshold.count": 20, "writer.flush.threshold.milliseconds": 2000})
+TINY_LEDGERS = options({"bookkeeper.ledger.size.max": 16 << 10, "durablelog.checkpoint.commit.count.min": 100,
+                        "durablelog.checkpoint.commit.threshold.count": 100, "writer.flush.threshold.milliseconds": 2000})
 BLOCKS = 15
 
 
@@ -27,11 +27,12 @@ def ledger_ids(site: Deployment) -> list[int]:
 
 
 def write_ledgers(site: Deployment, count: int) -> None:
-    """Each event fills a ledger, and ledgers have consecutive IDs."""
+    """Each event fills a ledger, and ledgers have consecutive IDs. A queue of such events would stall the container."""
     last = max(ledger_ids(site)) + count
-    writer = Client(site, only="verify", mebibytes=1 << 20, event_bytes=17 << 10, bytes_per_second=50 * 17 << 10, window=1, stall=300)
+    writer = Client(site, only="write", mebibytes=2048, event_bytes=17 << 10, pending=1, segments=1)
     with timed(f"{count} ledgers are written"):
-        wait_until("the ledgers are written", 1500, lambda: "" if (newest := max(ledger_ids(site))) > last else f"{newest} of {last}")
+        while (missing := last - max(ledger_ids(site))) > 0:
+            writer.await_writes(writer.written() + min(missing, 500))
     report(summary(writer.stop()))
 
 

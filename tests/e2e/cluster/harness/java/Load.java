@@ -62,7 +62,7 @@ public class Load {
 
     static Void write(EventStreamClientFactory factory) throws InterruptedException {
         var writer = factory.createEventWriter(STREAM, new ByteBufferSerializer(), WRITER);
-        Semaphore window = new Semaphore(Math.min(WINDOW_BYTES / EVENT_BYTES, 100_000));
+        Semaphore window = new Semaphore(Math.min(WINDOW_BYTES / EVENT_BYTES, Integer.getInteger("pending", 100_000)));
         began = System.nanoTime();
         for (long number = 0, due = began; number < total; number++) {
             if (BYTES_PER_SECOND > 0) {
