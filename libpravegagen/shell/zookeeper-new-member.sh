@@ -9,9 +9,9 @@ prepare_new_member() {
         # shellcheck disable=SC2016 # The inner shell expands its arguments.
         reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo connected && echo srvr >&3 && cat <&3' "$CLIENT_HOST" "$CLIENT_PORT" 2>/dev/null) || true
         if [[ $reply == *'Mode: '* ]]; then
-            # The image's script joins this ensemble or fails, even if its own lookup would fail.
-            # shellcheck disable=SC2317,SC2329 # That script calls it.
-            getent() { :; }
+            # The image's script joins this ensemble or fails, even if its own lookup would fail. Before 0.2.13, it uses nslookup.
+            # shellcheck disable=SC2317,SC2329 # That script calls them.
+            getent() { :; } && nslookup() { :; }
             return
         fi
         if ((id == 1)) || [[ $reply && $id -le $quorum ]]; then break; fi
