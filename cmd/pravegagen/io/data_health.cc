@@ -10,6 +10,7 @@
 
 #include "io/kubectl.h"
 #include "io/platform.h"
+#include "status/certificate_expiry.h"
 #include "status/server_report.h"
 #include "value/json_writer.h"
 
@@ -99,10 +100,27 @@ class ServerReports {
     read(pod, "settings", {"exec", pod, "-c", container, "--", "sh", "-c", kQuerySegmentStore});
   }
 
+  // The pods of a component mount the same Secret. A server that has just answered is on a reachable node.
+  void add_certificates(const std::string& container, const pvg::health::Health& health, const std::string& prefix) {
+    const auto serving = std::ranges::find(health.servers, pvg::health::State::serving, &pvg::health::Server::state);
+    const std::string pod = serving == health.servers.end() ? first_pod(prefix) : serving->pod;
+    if (!pod.empty()) read(pod, "certificates", {"exec", pod, "-c", container, "--", "sh", "-c", std::string(pvg::certificate_query())});
+  }
+
   [[nodiscard]] const std::map<std::string, nlohmann::json>& by_pod() const { return reports_; }
 
  private:
   static constexpr std::size_t kMostPods = 20;
+
+  // An expired certificate can be the reason why no pod is ready.
+  [[nodiscard]] std::string first_pod(const std::string& prefix) const {
+    for (const char* list : {"ready", "unready"}) {
+      for (const std::string pod : members_.at(list)) {
+        if (pod.starts_with(prefix)) return pod;
+      }
+    }
+    return {};
+  }
 
   nlohmann::json& report(const std::string& pod) {
     const nlohmann::json empty = {
@@ -133,13 +151,20 @@ std::vector<std::string> server_documents(const Connection& connection, const nl
   ServerReports reports(connection, cluster);
   const pvg::ClusterName name{cluster.at("kind"), cluster.at("namespace"), cluster.at("name")};
   const pvg::Component component = pvg::queried_component(name);
-  const std::vector<std::string> pods = reports.queried_pods(component, name.name + "-pravega-controller-");
+  const std::string controllers = name.name + "-pravega-controller-";
+  const std::vector<std::string> pods = reports.queried_pods(component, controllers);
   const pvg::health::Health health = reports.ask(component, pods);
   if (component != pvg::Component::segment_store) {
-    reports.add_crash_logs(component == pvg::Component::bookie ? "bookie" : "zookeeper");
+    const std::string container = component == pvg::Component::bookie ? "bookie" : "zookeeper";
+    reports.add_crash_logs(container);
     reports.add_read_only_bookies(health);
-  } else if (!pods.empty()) {
-    reports.add_segment_store(pods.front());
+    reports.add_certificates(container, health, "");
+  } else {
+    if (!pods.empty()) {
+      reports.add_segment_store(pods.front());
+      reports.add_certificates("pravega-segmentstore", health, pods.front());
+    }
+    reports.add_certificates("pravega-controller", {}, controllers);
   }
   std::vector<std::string> out;
   for (const pvg::Value& document : health_documents(name, health)) out.push_back(compact_json(document));

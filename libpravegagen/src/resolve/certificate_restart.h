@@ -12,12 +12,12 @@
 
 namespace pvg::hardened {
 
-// Returns shell code for the start of a controller's readiness probe. A controller restarts only while another one is ready, unless it
-// is the only one. The headless Service `peer_service` lists all controllers, and their addresses determine the order of the turns.
+// Returns shell code for the start of a controller's readiness probe. A ready controller restarts only while another one is ready, unless
+// it is the only one. The headless Service `peer_service` lists all controllers, and their addresses determine the order of the turns.
 [[nodiscard]] std::string controller_certificate_restart(std::string_view peer_service, std::int32_t rest_port);
 
 // Returns bash code for a member's readiness script, which must have read env.sh. A member restarts only while all other members serve,
-// or if it does not serve itself.
+// if it does not serve itself, or if its certificate has expired.
 [[nodiscard]] std::string zookeeper_certificate_restart();
 
 }  // namespace pvg::hardened

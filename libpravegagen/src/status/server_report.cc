@@ -12,6 +12,7 @@
 #include "operations/live_fields.h"
 #include "resources/component.h"
 #include "resources/object_names.h"
+#include "status/certificate_expiry.h"
 #include "text/trim.h"
 
 namespace pvg {
@@ -170,6 +171,14 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
   if (report.find("state") != nullptr) observe_state(report.text_at("state"), report.text_at("detail"), pod);
   pod.is_leader = pod.is_leader || at(report, "leader") == Value(true);
   observe_disk_usage(report.text_at("diskUsage"), pod);
+  if (std::optional<Trouble> expiry = certificate_trouble(report.text_at("certificates"))) {
+    // Other findings remain valid before the expiry.
+    if (expiry->weight == Weight::blocks) {
+      add_cause(std::move(*expiry), pod);
+    } else {
+      pod.troubles.push_back(std::move(*expiry));
+    }
+  }
   if (pod.component != Component::segment_store) {
     observe_crash_log(report.text_at("log"), pod);
     return;

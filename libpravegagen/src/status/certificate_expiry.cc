@@ -1,0 +1,88 @@
+#include "status/certificate_expiry.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "text/trim.h"
+
+namespace pvg {
+
+namespace {
+
+struct Validity {
+  std::chrono::seconds start;
+  std::chrono::seconds end;
+  std::string end_text;
+  std::string_view file;
+};
+
+std::optional<std::int64_t> decimal_value(std::string_view text) {
+  std::int64_t out = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+  return error == std::errc() && end == text.data() + text.size() && out >= 0 ? std::optional(out) : std::nullopt;
+}
+
+// X.509 writes the years 1950 to 2049 with two digits.
+std::string_view century_of(std::string_view utc_time) { return utc_time.front() < '5' ? "20" : "19"; }
+
+// The text has the form YYMMDDhhmmss.
+std::optional<std::chrono::seconds> since_epoch(std::string_view utc_time) {
+  constexpr std::size_t kLength = 12;
+  if (utc_time.size() != kLength || !decimal_value(utc_time)) return std::nullopt;
+  const auto part = [&](std::size_t index) { return static_cast<int>(decimal_value(utc_time.substr(2 * index, 2)).value_or(0)); };
+  const auto year = static_cast<int>(decimal_value(concat({century_of(utc_time), utc_time.substr(0, 2)})).value_or(0));
+  const std::chrono::year_month_day date = std::chrono::year(year) / part(1) / part(2);
+  if (!date.ok()) return std::nullopt;
+  return std::chrono::sys_days(date).time_since_epoch() + std::chrono::hours(part(3)) + std::chrono::minutes(part(4)) +
+         std::chrono::seconds(part(5));
+}
+
+std::optional<Validity> read_validity(std::string_view line) {
+  const std::vector<std::string_view> words = split(line, ' ');
+  if (words.size() != 3) return std::nullopt;
+  const auto start = since_epoch(words[0]);
+  const auto end = since_epoch(words[1]);
+  if (!start || !end) return std::nullopt;
+  const auto part = [&](std::size_t index) { return words[1].substr(2 * index, 2); };
+  return Validity{*start, *end, concat({century_of(words[1]), part(0), "-", part(1), "-", part(2), " ", part(3), ":", part(4), " UTC"}),
+                  words[2]};
+}
+
+// cert-manager renews a certificate when a third of its lifetime remains, so a working renewal never causes a warning.
+std::chrono::seconds warning_period(const Validity& validity) {
+  constexpr std::chrono::days kLongest(30);
+  return std::min<std::chrono::seconds>(kLongest, (validity.end - validity.start) / 4);
+}
+
+}  // namespace
+
+std::string_view certificate_query() {
+  constexpr std::string_view kScript =
+#include "shell/certificate-validity.sh.inc"
+      ;
+  return kScript;
+}
+
+std::optional<Trouble> certificate_trouble(std::string_view output) {
+  const std::optional<std::int64_t> time = decimal_value(output.substr(0, output.find('\n')));
+  if (!time) return std::nullopt;
+  const std::chrono::seconds now(*time);
+  std::optional<Validity> first;
+  for (const std::string_view line : split(output, '\n')) {
+    const std::optional<Validity> one = read_validity(line);
+    const bool is_due = one && now > one->end - warning_period(*one);
+    if (is_due && (!first || one->end < first->end)) first = one;
+  }
+  if (!first) return std::nullopt;
+  constexpr std::string_view kAdvice = "; renew it in the same Secret, and the servers load it without a plan";
+  const std::string subject = concat({"a certificate in ", first->file});
+  if (now <= first->end) return Trouble{Weight::note, "CertificateExpiring", concat({subject, " expires on ", first->end_text, kAdvice})};
+  return Trouble{Weight::blocks, "CertificateExpired",
+                 concat({subject, " expired on ", first->end_text, ", so new TLS connections fail", kAdvice})};
+}
+
+}  // namespace pvg
