@@ -21,5 +21,5 @@ int main(void) {
   return 0;
 }
 /* Prints:
-pravega/zookeeper:0.2.15
+zookeeper:3.9.6
 */

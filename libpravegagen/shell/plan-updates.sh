@@ -163,6 +163,12 @@ update_object() {
   [ -z "$removals" ] || kube patch "$1" --type=json -p "[$removals]" || true
 }
 
+# Usage: expect_other_image OBJECT TITLE IMAGE
+expect_other_image() {
+  read_fields '{.spec.template.spec.containers[*].image}' "$1"
+  [[ " $fields " != *" $3 "* ]] || abort "$2 runs $3, which the previous input does not show. Generate a new plan with --from-cluster."
+}
+
 # Usage: expect_state OBJECT TITLE PATTERN...
 expect_state() {
   local pattern

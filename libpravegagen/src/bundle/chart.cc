@@ -7,6 +7,7 @@
 
 #include "bundle/chart_template.h"
 #include "compare/object_shapes.h"
+#include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
 #include "value/original_text.h"
@@ -54,7 +55,10 @@ Value text_schema(const ChartValue& value) {
   }
   if (value.form == ValueForm::storage_class) pattern = "(" + pattern + ")?";
   Value type = value.form == ValueForm::quantity ? Value::list({"string", "integer"}) : Value("string");
-  return Value::map({{"type", std::move(type)}, {"pattern", "^" + pattern + "$"}});
+  Value schema = Value::map({{"type", std::move(type)}, {"pattern", "^" + pattern + "$"}});
+  // Values that were stored for an earlier chart can have a tag of pravega/zookeeper, which the official image lacks.
+  if (value.form == ValueForm::tag && value.now == Value(kMaintainedZookeeper)) schema.set("not", Value::map({{"pattern", "^0\\.2\\."}}));
+  return schema;
 }
 
 Value count_schema(const std::set<std::int64_t>& allowed) {

@@ -149,11 +149,11 @@ class Finder {
     return make_(settings);
   }
 
-  // Repository and policy of an image may have to be written together, so both are written first, as they are.
+  // One field of an image can change the defaults of the others, so all are written first, as they are.
   void write_present_values() {
     std::vector<std::string> present;
     for (const ChartValueRow& row : kChartRows) {
-      const bool of_image = row.form == ValueForm::repository || row.form == ValueForm::pull_policy;
+      const bool of_image = row.form == ValueForm::repository || row.form == ValueForm::tag || row.form == ValueForm::pull_policy;
       const Value* now = of_image ? value_of(row) : nullptr;
       if (now != nullptr) present.push_back(setting(row.kind, row.path, scalar_text(*now)));
     }

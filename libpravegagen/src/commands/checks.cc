@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "commands/default_zookeeper.h"
 #include "commands/overlay.h"
 #include "effective/graph_rules.h"
 #include "effective/server_rules.h"
@@ -22,6 +23,7 @@
 #include "rules/rules.h"
 #include "rules/totals.h"
 #include "rules/zookeeper_clients.h"
+#include "rules/zookeeper_defects.h"
 #include "survival/placement_rules.h"
 #include "survival/survival_assert.h"
 
@@ -98,6 +100,7 @@ constexpr Check<DecodedInput> kResourceChecks[] = {
     {{}, Inputs::all, check_environment},
     {{}, Inputs::new_only, check_default_namespace},
     {{}, Inputs::new_only, [](auto& in, auto& c) { check_directory_counts(in.program, c.diagnostics); }},
+    {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_zookeeper_defects(in.program, c.diagnostics); }},
     {Mode::operators, Inputs::new_only, [](auto& in, auto& c) { check_admission_by_status(in.program, c.diagnostics); }},
 };
 
@@ -116,6 +119,7 @@ constexpr Check<LinkedInput> kLinkChecks[] = {
 
 constexpr Check<Run> kObjectChecks[] = {
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_lost_settings(in.model, in.config, c.diagnostics); }},
+    {Mode::hardened, Inputs::new_only, check_default_zookeeper},
     {{}, Inputs::new_only, check_servers},
     {{}, Inputs::new_only, check_overlay_edges},
     {{}, Inputs::all, [](auto& in, auto& c) { audit(in.graph, in.mode, c.diagnostics); }},

@@ -5,6 +5,7 @@
 
 #include "commands/autoscaled_bookies.h"
 #include "commands/checks.h"
+#include "commands/default_zookeeper.h"
 #include "commands/environments.h"
 #include "graph/object_map.h"
 #include "rules/totals.h"
@@ -14,6 +15,7 @@ namespace pvg {
 Run compile(DecodedInput input, const Compilation& compilation, Build when) {
   const bool fits = check_totals(input.program, input.config.spec, compilation.diagnostics);
   const BookieCounts counts = use_fewest_bookies(input);
+  choose_zookeeper_image(input);
   check_resources(input, compilation);
 
   LinkedInput linked = link(std::move(input), compilation);

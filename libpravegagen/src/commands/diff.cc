@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "commands/default_zookeeper.h"
 #include "commands/diff.h"
 #include "commands/finding_reports.h"
 #include "commands/tree_text.h"
@@ -161,6 +162,7 @@ CompileResult difference(const std::vector<Source>& sources, std::size_t new_cou
   if (result.diagnostics.has_errors()) return result;
   const std::vector<ObjectDifference> differences = filled_differences(state.before, state.after);
   if (old != OldState::objects) warn_of_unsafe_changes(sources, options, state, now, differences, result.diagnostics);
+  warn_of_hidden_switch(assumed_images(state), result.diagnostics);
   count = differences.size();
   result.output = written(differences, format, result.unmasked);
   return result;

@@ -9,6 +9,7 @@
 
 #include "catalog/masked_diagnostics.h"
 #include "catalog/secrets.h"
+#include "commands/default_zookeeper.h"
 #include "commands/finding_reports.h"
 #include "commands/graph.h"
 #include "commands/tree_text.h"
@@ -325,6 +326,7 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
                            "). This plan assumes that the cluster runs it anyway. If it was rendered in another mode, pass --old-mode.");
   }
 
+  const std::vector<Expected> images = assumed_images(state);
   RolloutInput input;
   input.restart = options.restart;
   input.replace = options.replace;
@@ -346,6 +348,8 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   check_restart(input, diagnostics);
   check_replaced_pods(input, diagnostics);
   if (!diagnostics.has_errors()) add_rollout(input, reports, stages);
+  if (std::ranges::count(stages.stages, component_text(Component::zookeeper), &Stage::component) > 0)
+    stages.expected.insert(stages.expected.end(), images.begin(), images.end());
   if (std::optional<Blocker> blocker = missing_environment(now, options); blocker && !reports.accepts(blocker->name())) {
     const bool deletes_claims = std::ranges::any_of(stages.stages, [](const Stage& stage) { return stage.risk >= Risk::irreversible; });
     if (deletes_claims || std::ranges::any_of(input.differences, removes_pods))
@@ -395,6 +399,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   PreviousState state;
   Plan plan;
   if (!result.diagnostics.has_errors()) state = previous_state(sources, new_count, old, now, options, result.diagnostics);
+  const std::vector<Expected> images = assumed_images(state);
   if (!result.diagnostics.has_errors()) {
     plan.differences = filled_differences(state.before, state.after);
     if (!volumes_to_recover(state.after, state.context).empty())
@@ -404,6 +409,7 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   const Stages& stages = plan.stages;
   if (is_executed(format)) report_blockers(stages, result.diagnostics);
   finalize_diagnostics(options, result.diagnostics);
+  warn_of_hidden_switch(images, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
   blockers = stages.blockers.size();
   result.unmasked = unmasked_manifests(stages, format);

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "commands/default_zookeeper.h"
 #include "commands/finding_reports.h"
 #include "commands/previous_manifests.h"
 #include "compare/workload_change.h"
@@ -156,9 +157,10 @@ CompileResult validate_change(const std::vector<Source>& sources, std::size_t ne
     const Compilation again{sources, options, known};
     is_comparable = compile_despite_rules(decode(parse(again, 0, new_count), again), again, now);
   }
+  PreviousState state;
   if (!refuse_blank(sources, new_count, result.diagnostics)) {
     Diagnostics problems;
-    const PreviousState state = previous_state(sources, new_count, OldState::resources, now, options, problems);
+    state = previous_state(sources, new_count, OldState::resources, now, options, problems);
     if (problems.has_errors()) {
       if (std::ranges::count(options.accepted, unusable_key()) == 0) report_unusable(problems, result.diagnostics);
       if (is_comparable) report_readable_files(sources, new_count, options, now, std::move(problems), result.diagnostics);
@@ -167,6 +169,7 @@ CompileResult validate_change(const std::vector<Source>& sources, std::size_t ne
     }
   }
   finalize_diagnostics(options, result.diagnostics);
+  warn_of_hidden_switch(assumed_images(state), result.diagnostics);
   return result;
 }
 

@@ -50,8 +50,9 @@ struct Expected {
   ObjectRef object;
   // Shell patterns for "UID REPLICAS". The empty pattern matches an absent object. Without patterns, the object must merely not be foreign.
   std::vector<std::string> states;
-  bool only_at_first = false;  // A resumed script skips the check.
-  Value claim_labels = {};     // If set, the PVCs with these labels must show no unfinished change of these bookies (PVG1923).
+  bool only_at_first = false;       // A resumed script skips the check.
+  Value claim_labels = {};          // If set, the PVCs with these labels must show no unfinished change of these bookies (PVG1923).
+  std::string excluded_image = {};  // If set, no container of the workload may have this image.
 };
 
 // A change that prevents a plan.

@@ -340,6 +340,11 @@ std::string Printer::command(const Expected& expected) {
     return concat({"ns=", scripts::quoted(expected.object.namespace_), " require_finished",
                    quoted_words({expected.object.name, selector_text(expected.claim_labels)})});
   }
+  if (!expected.excluded_image.empty()) {
+    called_ += "expect_other_image ";
+    return concat({"ns=", scripts::quoted(expected.object.namespace_), " expect_other_image",
+                   quoted_words({name_of(expected.object), expected.object.title(), expected.excluded_image})});
+  }
   if (expected.states.empty()) {
     if (called_.find("require_ours") == std::string::npos) called_ += "require_ours ";
     return concat({"ns=", scripts::quoted(expected.object.namespace_), " require_ours", quoted_words({name_of(expected.object)})});

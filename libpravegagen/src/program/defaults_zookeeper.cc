@@ -112,6 +112,7 @@ void fill_operators(ZookeeperResource& resource) {
 
 void fill_hardened(ZookeeperResource& resource) {
   ZookeeperClusterSpec& spec = resource.spec;
+  if (!spec.image) spec.image.emplace();  // See choose_zookeeper_image() for the usual default.
   apply_constant_defaults(table_of<ZookeeperClusterSpec>(), &spec, Mode::hardened);
   fill_session_timeouts(*spec.config);
   fill_zookeeper_ports(spec.ports);

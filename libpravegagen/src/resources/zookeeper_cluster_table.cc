@@ -273,7 +273,13 @@ template <>
 const Table& table_of<ZookeeperClusterSpec>() {
   using Spec = ZookeeperClusterSpec;
   static constexpr Field kFields[] = {
-      field<&Spec::image>("image", {.doc = "Container image of the ZooKeeper servers.", .operator_default = "{}", .omit_zero = true}),
+      field<&Spec::image>("image", {.doc = "Container image of the ZooKeeper servers. The defaults of its fields apply only if you set it. "
+                                           "It is required with a registry mirror, or with a digest for `pravega/zookeeper:0.2.15`.\n"
+                                           "In operator mode, the defaults of its fields always apply.",
+                                    .operator_default = "{}",
+                                    .hardened_default = kNoDefault,
+                                    .default_note = "the official image, `zookeeper:3.9.6`",
+                                    .omit_zero = true}),
       field<&Spec::labels>(
           "labels",
           {.doc = "Additional labels for the ZooKeeper pods, StatefulSet, Services, ConfigMap and PodDisruptionBudget. Do not set `app` or "

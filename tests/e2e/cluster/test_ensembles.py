@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 from harness import pod_checks
+from harness.certificates import PASSWORD, Authority, secret
 from harness.cluster import JAVA, path_of
 from harness.credentials import create_key_stores, presented_serial
 from harness.deployment import Deployment
@@ -32,6 +33,8 @@ from image_store import Store
 
 LONGEST_PAUSE_SECONDS = 15  # A leader election can take this long on a busy machine.
 RENEWAL_SECONDS = 180  # The kubelet needs up to 90 s to update a mounted Secret.
+LIFETIME_SECONDS = 360  # It covers the installation.
+WITH_PREVIOUS_DEFAULT = "a4d1476d"  # The last release whose default image is pravega/zookeeper.
 ENSEMBLES = Setup(at_once=5)
 both_images = pytest.mark.parametrize("image", ZOOKEEPER_IMAGES)
 
@@ -210,10 +213,73 @@ def test_image_change(site: Deployment) -> None:
     check_value(site)
     written = count_znodes()
     stop_servers(site, "zookeeper")
-    roll_out(site, "the members start with Pravega's image again", zookeeper={"image": None})
+    roll_out(site, "the members start with Pravega's image again", zookeeper={"image": ZOOKEEPER_IMAGES["pravega"]})
     check_members(site, 3)
     check_value(site)
     check_equal("the client's znodes are still there", count_znodes(), written)
+
+
+@pytest.mark.parametrize("protocol", ["plain", "tls"])
+@on(ENSEMBLES)
+def test_new_default_image(site: Deployment, protocol: str) -> None:
+    """A plain apply of the same input moves the ensemble of a release to the official image while a client writes."""
+    def images() -> set[str]:
+        return {pod["spec"]["containers"][0]["image"] for pod in site.pods() if pod["metadata"]["name"].startswith("zk-")}
+
+    if protocol == "tls":
+        create_key_stores(site, "zk-tls", "zk-client", "zk-headless")
+    start_with(site, zookeeper={"image": None, "replicas": 3, "tls": {"secretName": "zk-tls"} if protocol == "tls" else None})
+    with timed(f"{WITH_PREVIOUS_DEFAULT} installs the ensemble"):
+        site.apply_manifests(site.released_command(WITH_PREVIOUS_DEFAULT))
+        site.wait(600)
+    check_equal("the release runs Pravega's image", images(), {"pravega/zookeeper:0.2.15"})
+    check_members(site, 3, 60)
+    ask_zookeeper(site, "create", "/kept", "value")
+    with writing_znodes(site), timed("the members move to the new default image"):
+        site.apply_manifests()
+        site.wait(600)
+    check_equal("the members run the official image", images(), {"zookeeper:3.9.6"})
+    check_members(site, 3)
+    check_one_ensemble(site)
+    counts = {re.findall(r"numChildren = (\d+)", site.zookeeper_cli(f"zk-{ordinal}", "stat", "/written"))[0] for ordinal in range(3)}
+    check_equal("every member has all the client's znodes", counts, set(re.findall(r"written=(\d+)", site.log("writer"))))
+
+
+@pytest.mark.parametrize("image", ["pravega", "default"])
+@on(ENSEMBLES)
+def test_expired_certificate(site: Deployment, image: str) -> None:
+    """The connections between the members outlive the certificate, but a restarted member cannot join. The renewal alone repairs that."""
+    authority = Authority(site.folder / "ca")
+
+    def issue(expiry: float | None = None) -> str:
+        files = authority.issue("zk-tls", ["zk-client", f"*.zk-headless.{site.namespace}.svc.cluster.local"], expiry)
+        site.apply(secret("zk-tls", {"keystore.jks": files["keystore.jks"], "truststore.jks": files["truststore.jks"], "password": PASSWORD}))
+        return authority.last_serial()
+
+    def mode_of(pod: Pod) -> str:
+        return site.cluster.inside("sh", "-c", 'echo srvr | timeout 3 socat -t 2 - "tcp:$0:2181" | grep ^Mode: || true', pod.address)
+
+    def unrepaired(serial: str) -> str:
+        return " ".join(pod.name for pod in site.history.of("zookeeper") if not mode_of(pod) or presented_serial(site, pod.address, 2181) != serial)
+
+    expiry = time.time() + LIFETIME_SECONDS
+    issue(expiry)
+    install_small(site, zookeeper={"image": ZOOKEEPER_IMAGES.get(image), "replicas": 3, "tls": {"secretName": "zk-tls"}})
+    check_members(site, 3, 60)
+    ask_zookeeper(site, "create", "/kept", "value")
+    site.status_shows("CertificateExpiring", time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(expiry)), limit=30)
+    site.status_shows("CertificateExpired", "exit code 5", limit=LIFETIME_SECONDS)
+    if image == "default":  # Pravega's image restarts a member for the renewal anyway.
+        site.kubectl("delete", "pod", follower := next(pod.name for pod in site.history.of("zookeeper") if "follower" in mode_of(pod)))
+        wait_until("it is rejected", 120, lambda: "" if "SSLHandshakeException" in (log := site.log(follower)) else log[-1000:] or "no log")
+        check_equal("only that member does not serve", [pod.name for pod in site.history.of("zookeeper") if not mode_of(pod)], [follower])
+    serial = issue()
+    with timed("every member serves with the renewed certificate"):
+        wait_until("the ensemble recovers", 600, lambda: unrepaired(serial))
+    site.wait()
+    check_equal("restarts", [pod.restarts for pod in site.history.of("zookeeper")], [1 if image == "pravega" else 0] * 3)
+    check_one_ensemble(site)
+    site.status_shows("ready", never="Certificate", limit=30)
 
 
 @on(ENSEMBLES)

@@ -4,6 +4,7 @@ from __future__ import annotations
 import base64
 import pathlib
 import subprocess
+import time
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -32,11 +33,23 @@ class Authority:
         if done.returncode:
             raise OSError(f"{' '.join(command)}: {done.stdout}{done.stderr}")
 
-    def issue(self, name: str, hosts: Iterable[str]) -> dict[str, bytes]:
-        """Returns the contents of the PEM files and the key stores by file name."""
+    def _sign_until(self, expiry: float) -> None:
+        """`openssl x509` counts only whole days. The certificate is a day old."""
+        (self.folder / "index").write_text("")
+        (self.folder / "ca.cnf").write_text("[ca]\ndefault_ca=own\n[own]\ndatabase=index\nserial=serial\nnew_certs_dir=.\npolicy=any\n"
+                                            "[any]\ncommonName=supplied\n")
+        start, end = (time.strftime("%y%m%d%H%M%SZ", time.gmtime(moment)) for moment in (time.time() - 86400, expiry))
+        self._run("openssl", "ca", "-batch", "-notext", "-config", "ca.cnf", "-rand_serial", "-md", "sha256", "-in", "request", "-cert", "ca.crt",
+                  "-keyfile", "ca.key", "-startdate", start, "-enddate", end, "-extfile", "names", "-out", "tls.crt")
+
+    def issue(self, name: str, hosts: Iterable[str], expiry: float | None = None) -> dict[str, bytes]:
+        """Returns the contents of the PEM files and the key stores by file name. By default, the certificate is valid for 30 days."""
         (self.folder / "names").write_text("subjectAltName=" + ",".join(f"DNS:{host}" for host in hosts))
         self._run("openssl", "req", "-newkey", "rsa:2048", "-nodes", "-keyout", "tls.key", "-out", "request", "-subj", f"/CN={name}")
-        self._run("openssl", "x509", "-req", "-in", "request", "-CA", "ca.crt", "-CAkey", "ca.key", "-days", "30", "-extfile", "names", "-out", "tls.crt")
+        if expiry is None:
+            self._run("openssl", "x509", "-req", "-in", "request", "-CA", "ca.crt", "-CAkey", "ca.key", "-days", "30", "-extfile", "names", "-out", "tls.crt")
+        else:
+            self._sign_until(expiry)
         for old in ("keystore.jks", "truststore.jks"):
             (self.folder / old).unlink(missing_ok=True)
         self._run("openssl", "pkcs12", "-export", "-in", "tls.crt", "-inkey", "tls.key", "-certfile", "ca.crt", "-out", "store.p12",

@@ -1,4 +1,4 @@
-# A small deployment with the default images, which are those of the Pravega project.
+# A small deployment with the images of the Pravega project.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec: {nodes: 1}
@@ -8,6 +8,7 @@ kind: ZookeeperCluster
 metadata: {name: zk}
 spec:
   replicas: 1
+  image: {repository: pravega/zookeeper, tag: 0.2.15}
   pod: {resources: {requests: {cpu: 50m, memory: 512Mi}, limits: {memory: 512Mi}}}
 ---
 apiVersion: bookkeeper.pravega.io/v1alpha1

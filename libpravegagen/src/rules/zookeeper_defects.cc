@@ -1,0 +1,46 @@
+#include "rules/zookeeper_defects.h"
+
+#include <string>
+
+#include "resources/version.h"
+#include "resources/zookeeper_image.h"
+#include "text/trim.h"
+#include "value/diagnostic_at.h"
+
+namespace pvg {
+
+namespace {
+
+// ZOOKEEPER-4785: a follower acknowledges a new leader before its log is on disk. The fix is in 3.8.4 and 3.9.2.
+bool can_lose_writes(const ZookeeperClusterSpec& spec) {
+  const ZookeeperImage& image = value_or_empty(spec.image);
+  const std::string& repository = value_or_empty(image.repository);
+  const std::string& tag = value_or_empty(image.tag);
+  const std::string_view version = zookeeper_version(image);
+  // Every release of the operator's image has ZooKeeper 3.7 or older.
+  if (version.empty()) {
+    const bool is_public_latest = tag == "latest" && (repository.empty() || repository == "pravega/zookeeper");
+    return !is_official_zookeeper(spec) && (tag.empty() || tag.starts_with("0.2.") || is_public_latest);
+  }
+  // These tags follow the latest patch release.
+  if (version == "3.8" || version == "3.9") return false;
+  return is_zookeeper_below(version, version.starts_with("3.9.") ? "3.9.2" : "3.8.4");
+}
+
+}  // namespace
+
+void check_zookeeper_defects(const Program& program, Diagnostics& diagnostics) {
+  for (const ZookeeperResource& resource : program.zookeeper) {
+    // A single member has no follower.
+    if (!resource.spec.image || resource.spec.replicas == 1 || !can_lose_writes(resource.spec)) continue;
+    const std::string_view subject = value_or_empty(resource.spec.image->repository).empty()
+                                         ? "without a repository, the image is pravega/zookeeper, which"
+                                         : "this image";
+    diagnostics.add(diagnostic_at(
+        *resource.document, Severity::warning, Code::lost_writes, {"spec", "image"},
+        concat({subject, " can lose acknowledged writes when members restart (ZOOKEEPER-4785, fixed in ZooKeeper 3.8.4 and 3.9.2)"}),
+        concat({"set `spec.image: {repository: ", kOfficialZookeeper, ", tag: ", kMaintainedZookeeper, "}`"})));
+  }
+}
+
+}  // namespace pvg
