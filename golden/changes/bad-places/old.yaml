@@ -2,7 +2,7 @@
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zk, namespace: streams}
-spec: {replicas: 5}
+spec: {replicas: 5, image: {tag: 0.2.15}}
 ---
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster

@@ -13,6 +13,7 @@ apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zk, namespace: streams}
 spec:
+  image: {repository: pravega/zookeeper, tag: 0.2.15}
   podTemplate:
     spec:
       containers:

@@ -6,7 +6,7 @@ spec: {mode: hardened, zones: [a, b, c], nodes: 6, for: argocd, commonLabels: {t
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zk, namespace: streams}
-spec: {}
+spec: {image: {repository: pravega/zookeeper, tag: 0.2.15}}
 ---
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster

@@ -9,6 +9,7 @@
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
+#include "value/json_writer.h"
 
 namespace pvg {
 
@@ -36,6 +37,18 @@ std::string_view server_image(const Value& workload) {
 
 bool is_default_image(std::string_view image) { return image.substr(0, image.find('@')) == default_image(); }
 
+// Returns why the user's changes to the server's container do not fit the default image, or an empty string.
+std::string container_obstacle(const Value& workload) {
+  const std::string_view image = server_image(workload);
+  if (image.empty()) return {};
+  if (!is_default_image(image)) return "the pod template or an overlay sets another image, which can need other start scripts";
+  const std::string container = compact_json(*effective::server_container(workload));
+  for (const std::string_view script : {"zookeeperReady.sh", "zookeeperLive.sh", "zookeeperTeardown.sh", "bin/zookeeperStart.sh"}) {
+    if (container.find(script) != std::string::npos) return concat({"the pod template or an overlay runs ", script, ", which it lacks"});
+  }
+  return {};
+}
+
 // Objects from previous manifests or from a cluster have no node. They show the image that runs.
 bool assumes_default_image(const ComparedObject& object) {
   return object.node != nullptr && object.kind == "StatefulSet" && omits_image(*object.node->origin) &&
@@ -59,8 +72,7 @@ void check_default_zookeeper(const Run& run, const Compilation& compilation) {
     if (node.component != Component::zookeeper || kube::kind(node.object) != "StatefulSet" || !omits_image(*node.origin)) continue;
     std::string obstacle = platform_obstacle(run.platform);
     const bool can_differ = !node.overlaid.is_null() || !at(node.origin->root, {"spec", "podTemplate"}).is_null();
-    if (obstacle.empty() && can_differ && !is_default_image(server_image(tree_of(node))))
-      obstacle = "the pod template or an overlay sets another image, which can need other start scripts";
+    if (obstacle.empty() && can_differ) obstacle = container_obstacle(tree_of(node));
     if (obstacle.empty()) continue;
     const std::string_view repository = run.platform.registry.empty() ? kOfficialZookeeper : "library/zookeeper";
     compilation.diagnostics.add(diagnostic_at(

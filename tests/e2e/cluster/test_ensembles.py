@@ -224,7 +224,7 @@ def test_image_change(site: Deployment) -> None:
 def test_new_default_image(site: Deployment, protocol: str) -> None:
     """A plain apply of the same input moves the ensemble of a release to the official image while a client writes."""
     def images() -> set[str]:
-        return {pod["spec"]["containers"][0]["image"] for pod in site.pods() if pod["metadata"]["name"].startswith("zk-")}
+        return {pod.container["image"] for pod in site.history.of("zookeeper")}
 
     if protocol == "tls":
         create_key_stores(site, "zk-tls", "zk-client", "zk-headless")
