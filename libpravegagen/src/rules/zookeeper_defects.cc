@@ -19,8 +19,8 @@ bool can_lose_writes(const ZookeeperClusterSpec& spec) {
   const std::string_view version = zookeeper_version(image);
   // Every release of the operator's image has ZooKeeper 3.7 or older.
   if (version.empty()) {
-    const bool is_public_latest = tag == "latest" && (repository.empty() || repository == "pravega/zookeeper");
-    return !is_official_zookeeper(spec) && (tag.empty() || tag.starts_with("0.2.") || is_public_latest);
+    const bool is_operators = repository.empty() || repository.ends_with("pravega/zookeeper");
+    return !is_official_zookeeper(spec) && (tag.starts_with("0.2.") || (is_operators && (tag.empty() || tag == "latest")));
   }
   // These tags follow the latest patch release.
   if (version == "3.8" || version == "3.9") return false;
