@@ -25,7 +25,7 @@ func TestActions(t *testing.T) {
 		"pullPolicy":               {Action: "default", Inputs: inputs(zk)},
 		"replicas: 3":              {Action: "convert", Inputs: inputs(zk)},
 		"<html":                    {Action: "graph", Inputs: inputs(zk)},
-		"pravega/zookeeper":        {Action: "images", Inputs: inputs(zk)},
+		"zookeeper:3.9":            {Action: "images", Inputs: inputs(zk)},
 		"3 -> 5":                   {Action: "diff", Inputs: inputs(zk), Live: running, Options: map[string]any{"set": []string{"*.spec.replicas=5"}}},
 		"kubectl":                  {Action: "plan", Inputs: inputs(zk), Options: map[string]any{"output": "script"}},
 		"bookies":                  {Action: "plan", Inputs: stack, Options: map[string]any{"scale": "9"}},

@@ -80,7 +80,7 @@ func TestNext(t *testing.T) {
 
 func TestWhatIsMadeForOthers(t *testing.T) {
 	var plain pravegagen.Options
-	holds(t, "pravega/zookeeper")(pravegagen.Images(inputs(zk), plain, pravegagen.FormatText))
+	holds(t, "zookeeper:3.9")(pravegagen.Images(inputs(zk), plain, pravegagen.FormatText))
 	holds(t, "<svg")(pravegagen.Graph(inputs(zk), plain, pravegagen.FormatSVG))
 	chart, err := pravegagen.Bundle(inputs(zk), plain, pravegagen.FormatChart)
 	if err != nil || !strings.Contains(string(chart["values.yaml"]), "replicas: 3") {

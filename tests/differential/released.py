@@ -24,6 +24,8 @@ REJECTED = {
     "reports: render --mode=hardened ZK-14-0.yaml": {"69744f7": "PVG1610"},
     "placeholder: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326"},
     "storage-limits: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326 PVG1528"},
+    "digests: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
+    "platform: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
 }
 
 

@@ -32,6 +32,13 @@ CORRECTIONS = {
     "7c1c3eb2": {"argocd-matrix": ["exit code 0 is now 1", "printed exit codes [3] are now []"]},
     "a4d1476d": {"argocd-matrix": ["exit code 0 is now 1", "printed exit codes [3] are now []"]},
 }
+for corrections in CORRECTIONS.values():
+    # A digest of the previous default image of ZooKeeper requires spec.image.
+    corrections["images-lock"] = ["exit code 0 is now 3", "printed exit codes [3 3 3 3 3 3 4] are now []"]
+    # This is the exit code of grep: the default image of ZooKeeper is maintained, so it causes no warning.
+    corrections["images-strict"] = ["exit code 0 is now 1", "printed exit codes [3] are now []"]
+for name in ("7c1c3eb2", "a4d1476d"):
+    CORRECTIONS[name]["saved-inputs"] = ["exit code 0 is now 3"]  # Its lock file also has that digest.
 # These cases cannot be replayed, because their stubs answer only the exact commands that the released scripts ran.
 OUTDATED_STUBS = {
     # Scripts now read the cluster before each destructive step. Tests with the in-memory cluster replace these cases.

@@ -38,7 +38,7 @@ from world import Event
 
 pytestmark = pytest.mark.usefixtures("driver")
 STORES = "pravega-pravega-segment-store"
-MISSING_ZOOKEEPER = Change("use a missing image", {ZK: {"image": {"repository": "missing/zookeeper"}}})
+MISSING_ZOOKEEPER = Change("use a missing image", {ZK: {"image": {"repository": "missing/library/zookeeper", "tag": "3.9.6"}}})
 
 
 def scaling(name, replicas):

@@ -110,7 +110,7 @@ def test_next_step() -> None:
 
 
 def test_what_is_made_for_others() -> None:
-    assert pravegagen.images(ZK).text.startswith("pravega/zookeeper")
+    assert pravegagen.images(ZK).text.startswith("zookeeper:3.9")
     assert pravegagen.graph(ZK, format="svg").text.startswith("<svg")
     chart = pravegagen.bundle(ZK, format="chart")
     assert "replicas: 3" in chart["values.yaml"] and "templates/zookeeper.yaml" in chart

@@ -178,7 +178,11 @@ static const char kPravega[] =
     "spec: {zookeeperUri: 'zk:2181', bookkeeperUri: 'bk:3181'}\n";
 
 static void test_change(void) {
-  const pvg_input old = input_of(kZooKeeper);
+  const pvg_input old = input_of(
+      "apiVersion: zookeeper.pravega.io/v1beta1\n"
+      "kind: ZookeeperCluster\n"
+      "metadata: {name: zk, namespace: streams}\n"
+      "spec: {replicas: 3, image: {repository: zookeeper, tag: 3.9.6}}\n");
   const pvg_input input = input_of(
       "apiVersion: zookeeper.pravega.io/v1beta1\n"
       "kind: ZookeeperCluster\n"

@@ -332,7 +332,7 @@ class ApplyTest(unittest.TestCase):
     def test_hook_records_a_replacement_before_the_next_stage(self) -> None:
         self.hook(0, {}, "replicas: 3")
         self.cluster.fail_pod("zk-2")
-        self.hook(1, {"replace": "zk-2"}, "image: {repository: missing/zookeeper, tag: 0.2.15}")
+        self.hook(1, {"replace": "zk-2"}, "image: {repository: missing/library/zookeeper, tag: 3.9.6}")
         self.hook(0, {"replace": "zk-2"}, "replicas: 3")
         self.assertEqual(self.cluster.deleted.count("PersistentVolumeClaim/data-zk-2"), 1)
 

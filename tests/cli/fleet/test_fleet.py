@@ -128,7 +128,7 @@ def test_every_change_is_rendered(pravegagen, tmp_path):
     for option in ("--mode=operator", "--namespace=a", "--set=ZookeeperCluster.spec.replicas=5", "--for=argocd",
                    "--owner-uid=9a3c5f0e-7b1d-4c55-8a0f-3a2b1c0d9e8f"):
         check(option, option)
-    for what in changed(files / "lock", *("pravega/zookeeper:0.2.15 sha256:" + 64 * digit for digit in "12")):
+    for what in changed(files / "lock", *("zookeeper:3.9.6 sha256:" + 64 * digit for digit in "12")):
         check(what, f"--image-lock={files}/lock")
     for what in changed(files / "config.yaml", config % "commonLabels: {team: a}", config % "commonLabels: {team: b}"):
         check(what, f"--config={files}/config.yaml")

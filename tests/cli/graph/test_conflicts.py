@@ -6,6 +6,7 @@ import pytest
 from features import FEATURES, PRAVEGA, S3, as_text, external, options, resources
 
 STORAGE = f"{PRAVEGA} longtermStorage"
+IMAGE = {"zk spec image": {"repository": "zookeeper", "tag": "3.9.6"}}  # Without it, a previous input causes a warning.
 MOVE = "{segmentStore+: {configMap+: {data+: {JAVA_OPTS: std.strReplace(super.JAVA_OPTS, 'bucket=events', 'bucket=other')}}}}"
 
 
@@ -116,7 +117,7 @@ def test_conflict_does_not_prevent_the_way_out(workspace):
 @pytest.mark.parametrize(("command", "exit_code"), [("validate", 3), ("diff", 1), ("plan", 1)])
 def test_change_in_an_imported_overlay_is_compared(workspace, command, exit_code):
     for side, overlay in (("before", "{}"), ("after", MOVE)):
-        workspace.deployment(f"{side}/a/cluster.yaml", s3() | {"config spec overlays": ["team.jsonnet"]})
+        workspace.deployment(f"{side}/a/cluster.yaml", s3() | IMAGE | {"config spec overlays": ["team.jsonnet"]})
         workspace.write(f"{side}/a/team.jsonnet", "import 'storage.libsonnet'")
         workspace.write(f"{side}/a/storage.libsonnet", overlay)
     for words in (("--fleet=after", "--old=before"), ("--old=before/a", "after/a")):
@@ -130,7 +131,7 @@ def test_change_in_an_imported_overlay_is_compared(workspace, command, exit_code
 
 @pytest.mark.parametrize(("command", "exit_code"), [("validate", 3), ("diff", 1), ("plan", 1)])
 def test_renamed_deployment_is_compared(workspace, command, exit_code):
-    workspace.deployment("before/a.yaml", s3())
+    workspace.deployment("before/a.yaml", s3() | IMAGE)
     workspace.deployment("after/b.yaml", s3(bucket="other"))
     workspace.deployment("after/c.yaml", in_namespace("c") | s3(bucket="third"))
     result = workspace.run(command, "--fleet=after", "--old=before")

@@ -82,11 +82,13 @@ def test_status(pravegagen: pathlib.Path, tmp_path: pathlib.Path, component: str
     labels = {"pravega_cluster": "pv", "app": "pravega-cluster", "component": f"pravega-{component}"}
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "streams", "labels": labels},
            "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
-    (tmp_path / "pod.json").write_text(json.dumps(pod))
+    workload = {"apiVersion": "apps/v1", "kind": "Deployment" if component == "controller" else "StatefulSet",
+                "metadata": {"name": name[:-2], "namespace": "streams"}, "spec": {"replicas": 1, "template": {"metadata": {"labels": labels}}}}
+    (tmp_path / "objects.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [workload, pod]}))
     (tmp_path / "kubectl").write_text(f"""#!/bin/bash
         case " $* " in
-        *" -c pravega-{component} -- sh -c "*validity*) sh -c "${{@: -1}}" ;;
-        *" get "*) cat pod.json ;;
+        *" -c pravega-{component} "*validity*) sh -c "${{@: -1}}" ;;
+        *" get sts,"*) cat objects.json ;;
         esac""")
     (tmp_path / "kubectl").chmod(0o755)
     prefix = "controller" if component == "controller" else "pravegaservice"

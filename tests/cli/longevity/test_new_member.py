@@ -11,12 +11,13 @@ IMAGE = pathlib.Path(__file__).resolve().parents[2] / "e2e/images/files/pravega-
 UNREACHABLE, WITHOUT_QUORUM, SERVING = "", "connected", "connected Mode: follower"
 
 
-def start(root, ordinal, replies, size=3):
+def start(root, ordinal, replies, size=3, lookup="getent hosts"):
     """Returns the IDs in the member list with which the server starts. The ensemble gives the replies in turn, and its list is `server.0`."""
-    files = {f"conf/{name}": text for name, text in render({f"{ZK}.replicas": size})["ConfigMap/zk-configmap"]["data"].items()}
-    files |= {f"bin/{script.name}": script.read_text() for script in IMAGE.iterdir()}
-    stand_ins = {"hostname": f'[ "$1" = -d ] && echo zk-headless || echo zk-{ordinal}', "getent": "exit 2", "sleep": "",
-                 "timeout": "[ -s replies ] || kill 0; head -n 1 replies; sed -i 1d replies", "zkServer.sh": "cat /data/zoo.cfg.dynamic",
+    settings = {f"{ZK}.replicas": size, f"{ZK}.image": {"repository": "pravega/zookeeper", "tag": "0.2.15"}}
+    files = {f"conf/{name}": text for name, text in render(settings)["ConfigMap/zk-configmap"]["data"].items()}
+    files |= {f"bin/{script.name}": script.read_text().replace("getent hosts", lookup) for script in IMAGE.iterdir()}
+    stand_ins = {"hostname": f'[ "$1" = -d ] && echo zk-headless || echo zk-{ordinal}', "getent": "exit 2", "nslookup": "exit 1",
+                 "sleep": "", "timeout": "[ -s replies ] || kill 0; head -n 1 replies; sed -i 1d replies", "zkServer.sh": "cat /data/zoo.cfg.dynamic",
                  "java": "echo server.0= >/data/zoo.cfg.dynamic"}
     files |= {f"bin/{name}": f"#!/bin/sh\n{script}\n" for name, script in stand_ins.items()}
     files["replies"] = "".join(f"{reply}\n" for reply in replies)
@@ -41,3 +42,8 @@ def start(root, ordinal, replies, size=3):
     (2, [WITHOUT_QUORUM, UNREACHABLE, SERVING], 3, [0])])
 def test_member_never_starts_an_ensemble_of_its_own(tmp_path, ordinal, replies, size, members):
     assert start(tmp_path, ordinal, replies, size) == members
+
+
+def test_member_of_an_older_image_joins(tmp_path):
+    """Before 0.2.13, the image's script uses nslookup."""
+    assert start(tmp_path, 0, [SERVING], lookup="nslookup") == [0]

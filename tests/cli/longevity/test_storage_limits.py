@@ -112,7 +112,8 @@ def preferred_labels(objects, workload):
 
 def test_images_of_the_pravega_project_prefer_amd64():
     amd64 = ("kubernetes.io/arch", "amd64")
-    for settings, expected in (({}, [amd64]), ({f"{CONFIG}.images.registry": "mirror.example.com:5000"}, [amd64]),
+    zookeeper = {f"{ZK}.image": {"repository": "pravega/zookeeper", "tag": "0.2.15"}}
+    for settings, expected in ((zookeeper, [amd64]), (zookeeper | {f"{CONFIG}.images.registry": "mirror.example.com:5000"}, [amd64]),
                                ({**APACHE, f"{BK}.version": "4.17.3", f"{ZK}.image": {"repository": "zookeeper", "tag": "3.9.6"},
                                  f"{PV}.image.repository": "example.com/pravega/pravega-java17"}, [])):
         objects = render(settings)

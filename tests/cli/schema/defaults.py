@@ -33,6 +33,7 @@ CONTEXTS = {
     STORAGE + ".azure": {STORAGE + ".azure": {"container": "streams", "endpoint": "https://azure.example", "credentialsSecret": "keys"}},
     STORAGE + ".gcp": {STORAGE + ".gcp": {"bucket": "streams", "credentialsSecret": "keys"}},
     STORAGE + ".hdfs": {STORAGE + ".hdfs": {"uri": "hdfs://hdfs:8020/", "root": "/streams"}},
+    ZK + ".image": {ZK + ".image": {}},
     BK + ".metrics": {BK + ".metrics": {}},
     BK + ".storage.layout": {BK + ".options": {"ledgerDirectories": "/bk/a,/bk/b"}},
     BK + ".tls": {BK + ".tls.secretName": "tls", PK + ".version": "0.14.0"},
@@ -182,9 +183,9 @@ def address(component, variable, target, role, text):
     return text if host == render()[target][role]["metadata"]["name"] else host
 
 
-def switch(component, marker, settings, text):
+def switch(component, marker, settings, text, base=None):
     """Returns the text if the marker is absent from the component's ConfigMap by default and present with the settings."""
-    is_off = marker not in json.dumps(config(component)) and marker in json.dumps(config(component, settings))
+    is_off = marker not in json.dumps(config(component, base)) and marker in json.dumps(config(component, settings))
     return text if is_off else f"{marker} does not follow {settings}"
 
 
@@ -285,8 +286,9 @@ def prose_defaults():
         ZK + ".labels": name_labels(render()["zookeeper"]["statefulSet"]["metadata"]["labels"]),
         ZK + ".pod.labels": name_labels(pod("zookeeper")["metadata"]["labels"]),
         ZK + ".image.distribution": switch("zookeeper", "<configuration", {ZK + ".image": {"repository": "zookeeper", "tag": "3.9.6"}},
-                                           "inferred from the repository and the tag"),
-        ZK + ".image.version": switch("zookeeper", "<configuration", {ZK + ".image": {"version": "3.9.6"}}, "inferred from the tag"),
+                                           "inferred from the repository and the tag", context(ZK + ".image")),
+        ZK + ".image.version": switch("zookeeper", "<configuration", {ZK + ".image": {"version": "3.9.6"}}, "inferred from the tag", context(ZK + ".image")),
+        ZK + ".image": f"the official image, `{container('zookeeper')['image']}`",
         ZK + ".persistence.dataLogVolumeClaimTemplate": switch("zookeeper", "dataLogDir=/datalog", {ZK + ".persistence.dataLogVolumeClaimTemplate": {}},
                                                                "the transaction log is stored on the data volume"),
         ZK + ".networkPolicyPeers": zookeeper_clients(),

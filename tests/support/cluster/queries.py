@@ -36,8 +36,12 @@ def store_log(cluster, pod, seconds):
     return f"INFO i.p.s.s.h.ZKSegmentContainerMonitor - Container Changes: Desired = [0, 1], Current = [{current}], PendingTasks = [{pending}]\n"
 
 
+def is_about_certificates(command):
+    return command[:2] == ["sh", "-c"] and command[2].startswith("validity()")
+
+
 def is_query(command):
-    return command[3:4] == ["query"]
+    return command[3:4] == ["query"] or is_about_certificates(command)
 
 
 def answer(cluster, pod, query):
@@ -48,5 +52,7 @@ def answer(cluster, pod, query):
         raise ApiError(500, "error dialing backend")
     if "command" not in query:
         return store_log(cluster, pod, query["sinceSeconds"])
+    if is_about_certificates(query["command"]):
+        return f"{int(cluster.seconds)}\n"  # The servers of the model have no certificates.
     function = {"query_bookies": query_bookies, "query_members": query_members}[re.search(r'(\w+) "\$@"$', query["command"][2])[1]]
     return "".join(f"{line}\n" for line in function(cluster, pod, query["command"][4:]))

@@ -143,7 +143,7 @@ TEST(EffectiveConfig, BothModesDescribeTheSameData) {
 
 TEST(EffectiveConfig, TlsAndSecretsOfAHardenedStack) {
   const FinalObjects objects = FinalObjects::rendered(
-      test::zookeeper("  tls: {secretName: z}\n") + "---\n" + test::bookkeeper("  replicas: 3\n") + "---\n" +
+      test::zookeeper("  tls: {secretName: z}\n  image: {tag: 0.2.15}\n") + "---\n" + test::bookkeeper("  replicas: 3\n") + "---\n" +
       test::pravega("  pravega: {longtermStorage: {ecs: {configUri: 'http://h:1?a=b&c=d', bucket: b, prefix: p, credentials: keys}}}\n"));
   const ServerConfig zookeeper = objects.server(Component::zookeeper);
   EXPECT_TRUE(zookeeper.tls);

@@ -163,7 +163,7 @@ STEPS = (
                   (PV, "spec/pravega/controllerReplicas"): 3}),
     ("scale down", {(ZK, "spec/replicas"): 3, (BK, "spec/replicas"): 4, (PV, "spec/pravega/segmentStoreReplicas"): 3,
                     (PV, "spec/pravega/controllerReplicas"): 2}),
-    ("upgrade", {(BK, "spec/version"): "0.13.1", (PV, "spec/version"): "0.13.1", (ZK, "spec/image"): {"tag": "0.2.16"}}),
+    ("upgrade", {(BK, "spec/version"): "0.13.1", (PV, "spec/version"): "0.13.1", (ZK, "spec/image"): {"repository": "zookeeper", "tag": "3.9.7"}}),
     ("option change", {(BK, "spec/options"): {"gcWaitTime": "900001"}, (PV, "spec/pravega/options"): {"controller.transaction.lease.count.max": "600001"}}),
     ("volume resize", {(BK, SIZE): LARGER}),
     ("ledger directory", {(BK, "spec/options"): {"gcWaitTime": "900001", "ledgerDirectories": "/bk/ledgers,/bk/ledgers-1"}}),
