@@ -14,12 +14,13 @@ namespace pvg {
 namespace {
 
 void remove_claim_mounts(const std::vector<std::string>& claims, Value& pod) {
+  const auto is_claim = [&](const Value& use) { return std::ranges::count(claims, use.text_at("name")) > 0; };
   for (const char* list : {"initContainers", "containers"}) {
     if (!at(pod, list).is_list()) continue;
     for (Value& container : pod.find(list)->items()) {
-      if (!at(container, "volumeMounts").is_list()) continue;
-      erase_if(container.find("volumeMounts")->items(),
-               [&](const Value& mount) { return std::ranges::count(claims, mount.text_at("name")) > 0; });
+      for (const char* uses : {"volumeMounts", "volumeDevices"}) {
+        if (at(container, uses).is_list()) erase_if(container.find(uses)->items(), is_claim);
+      }
     }
   }
 }

@@ -4,6 +4,7 @@
 #include "components/components.h"
 #include "components/pod.h"
 #include "kubernetes/encode.h"
+#include "model/container_references.h"
 #include "model/job_pod.h"
 #include "model/placement.h"
 #include "resources/object_names.h"
@@ -27,21 +28,26 @@ Value main_container(const BookieModel& bookies) {
   return out;
 }
 
-// An init container that mounts a bookie's PVC prepares that volume, so it is removed too.
-void remove_claims(Value& spec) {
+// An init container that uses a bookie's PVC prepares that volume, so it is removed too.
+void remove_claims(Value& pod) {
+  Value& spec = *pod.find("spec");
   Value::List volumes = items(at(spec, "volumes"));
   erase_if(volumes, [](const Value& one) { return one.find("persistentVolumeClaim") != nullptr || one.find("ephemeral") != nullptr; });
+  spec.set("volumes", volumes);
   const auto is_missing = [&](const Value& mount) {
     return std::ranges::none_of(std::as_const(volumes), [&](const Value& one) { return one.text_at("name") == mount.text_at("name"); });
   };
   Value& container = spec.find("containers")->items().front();
   container.erase("volumeDevices");
   if (at(container, "volumeMounts").is_list()) erase_if(container.find("volumeMounts")->items(), is_missing);
-  if (at(spec, "initContainers").is_list()) {
-    erase_if(spec.find("initContainers")->items(),
-             [&](const Value& one) { return std::ranges::any_of(items(at(one, "volumeMounts")), is_missing); });
+  const auto uses_claim = [&](const Value& one) {
+    return !at(one, "volumeDevices").empty() || std::ranges::any_of(items(at(one, "volumeMounts")), is_missing);
+  };
+  const Value init_containers = at(spec, "initContainers");
+  for (const Value& one : items(init_containers)) {
+    if (uses_claim(one)) remove_container_references(one.text_at("name"), pod);
   }
-  spec.set("volumes", std::move(volumes));
+  if (init_containers.is_list()) erase_if(spec.find("initContainers")->items(), uses_claim);
 }
 
 Value derived_pod(const BookieModel& bookies, const Value& bookie) {
@@ -53,10 +59,11 @@ Value derived_pod(const BookieModel& bookies, const Value& bookie) {
   Value& spec = *pod.find("spec");
   // On the host's network, the HTTP port would conflict with that of a bookie.
   for (const std::string_view field : {"hostNetwork", "resourceClaims", "resources"}) spec.erase(field);
-  remove_claims(spec);
+  remove_claims(pod);
   spec.set("tolerations", placement::leave_failed_nodes(items(at(spec, "tolerations"))));
   if (at(spec, "initContainers").is_list()) {
     for (Value& one : spec.find("initContainers")->items()) {
+      if (!at(one, {"resources", "claims"}).is_null()) one.find("resources")->erase("claims");
       if (build::is_generated_init_container(workload, one.text_at("name"))) one.set("resources", workload.pass_through.resources);
     }
   }

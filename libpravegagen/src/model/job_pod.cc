@@ -5,11 +5,12 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "model/container_references.h"
 #include "model/placement.h"
 #include "model/security.h"
 #include "resources/component.h"
-#include "text/trim.h"
 
 namespace pvg {
 
@@ -22,10 +23,9 @@ constexpr std::array<std::string_view, 5> kSelectorLabels = {"app", "bookkeeper_
 constexpr std::array<std::string_view, 3> kJobIdentityLabels = {"app.kubernetes.io/component", "app.kubernetes.io/instance",
                                                                 "app.kubernetes.io/managed-by"};
 constexpr std::string_view kIstioInjectKey = "sidecar.istio.io/inject";
-constexpr std::string_view kAppArmorPrefix = "container.apparmor.security.beta.kubernetes.io/";
 // These keys refer to the server's configuration, volumes, containers or ports. Dapr injects a sidecar.
-constexpr std::array<std::string_view, 6> kServerOnlyPrefixes = {
-    "cluster-autoscaler.kubernetes.io/", kAppArmorPrefix, "dapr.io/", "kubectl.kubernetes.io/", "pravegagen.io/", "prometheus.io/"};
+constexpr std::array<std::string_view, 5> kServerOnlyPrefixes = {"cluster-autoscaler.kubernetes.io/", "dapr.io/", "kubectl.kubernetes.io/",
+                                                                 "pravegagen.io/", "prometheus.io/"};
 
 // Kubernetes stops a native sidecar when the other containers have exited. Any other sidecar keeps a Job from completing.
 bool uses_native_sidecar(const Value& annotations) {
@@ -101,6 +101,36 @@ void copy_members_except(const Value& from, std::initializer_list<std::string_vi
   }
 }
 
+std::vector<std::string> container_names(const Value& spec, std::string_view list) {
+  std::vector<std::string> out;
+  for (const Value& container : items(at(spec, list))) out.emplace_back(container.text_at("name"));
+  return out;
+}
+
+// The names of all containers of a pod must differ, and the user's init container can have the name of the Job's container.
+void rename_init_container(const std::string& name, Value& pod) {
+  const std::vector<std::string> names = container_names(at(pod, "spec"), "initContainers");
+  const auto same = std::ranges::find(names, name);
+  if (same == names.end()) return;
+  std::string unused = name;
+  while (std::ranges::count(names, unused) > 0) unused += "-init";
+  pod.find("spec")->find("initContainers")->items()[static_cast<std::size_t>(same - names.begin())].set("name", unused);
+  rename_container_references(name, unused, pod);
+}
+
+// The copy has renamed the server's container, and it lacks the sidecars, including those that a webhook injects.
+void update_container_references(const Value& server_spec, std::string_view server, const std::string& own, Value& pod) {
+  std::vector<std::string> dropped = container_names(server_spec, "containers");
+  for (std::string& name : container_names(server_spec, "initContainers")) dropped.push_back(std::move(name));
+  for (const Value* reference : resource_references(server_spec)) dropped.emplace_back(reference->text_at("containerName"));
+  for (const Member& annotation : members(at(pod, {"metadata", "annotations"}))) dropped.emplace_back(annotated_container(annotation.key));
+  for (const std::string& kept : container_names(at(pod, "spec"), "initContainers")) std::erase(dropped, kept);
+  std::erase(dropped, server);
+  for (const std::string& name : dropped) remove_container_references(name, pod);
+  rename_init_container(own, pod);
+  rename_container_references(server, own, pod);
+}
+
 }  // namespace
 
 Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels) {
@@ -132,12 +162,10 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
   spec.set("containers", Value::list({std::move(own)}));
   security::mount_tmp({container.text_at("name")}, spec);
 
-  const Value& server_metadata = at(server_template, "metadata");
-  Value metadata = job_pod_metadata(server_metadata, server_spec, role, labels);
-  if (const Value* profile = at(server_metadata, "annotations").find(concat({kAppArmorPrefix, server.text_at("name")}))) {
-    object_at(metadata, "annotations").set(concat({kAppArmorPrefix, container.text_at("name")}), *profile);
-  }
-  return Value::map({{"metadata", std::move(metadata)}, {"spec", std::move(spec)}});
+  Value pod =
+      Value::map({{"metadata", job_pod_metadata(at(server_template, "metadata"), server_spec, role, labels)}, {"spec", std::move(spec)}});
+  update_container_references(server_spec, server.text_at("name"), std::string(container.text_at("name")), pod);
+  return pod;
 }
 
 void add_common_metadata(const Platform& platform, Value& object) {

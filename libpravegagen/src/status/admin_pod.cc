@@ -91,6 +91,7 @@ Value admin_pod(std::string_view cluster, const ComparedObject& stores, const st
 
   Value& spec = object_at(pod, "spec");
   object_at(spec, "affinity").set("podAffinity", near_segment_stores(stores.tree));
+  if (image_with_cli(*server, platform) != server->text_at("image")) placement::prefer_amd64(object_at(spec, "affinity"));
   append(spec, "volumes", Value::map({{"emptyDir", Value::map({{"medium", "Memory"}})}, {"name", kVolume}}));
   remove_agent(spec);
   reduce_to_client(stores, spec);

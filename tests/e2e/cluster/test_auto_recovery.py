@@ -10,7 +10,7 @@ from harness.outcomes import report, require, timed, wait_until
 from harness.prometheus import Prometheus
 from harness.replicas import sampler_of
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, CONFIG, LEDGERS, PV, TWO_COPIES, options
+from harness.settings import AUTO_RECOVERY, BK, BOOKIE, CONFIG, LEDGERS, PV, TWO_COPIES, options
 
 ZONES = ["zone-a", "zone-b", "zone-c"]
 DAMAGED_LEDGERS = range(99990000, 99990006)
@@ -39,6 +39,31 @@ def test_lost_bookie(site: Deployment) -> None:
     report(f"{summary(writer.stop())}")
     site.nothing_restarted()
     site.recovers()
+
+
+@on(SIDE_BY_SIDE)
+def test_copied_pods(site: Deployment) -> None:
+    """AutoRecovery and the Jobs start although the bookies' pod refers to its containers. `status` names a program that a node cannot execute."""
+    reference = {"containerName": "bookie", "resource": "limits.memory", "divisor": "1Mi"}
+    bookie = {"name": "bookie", "env": [{"name": "LIMIT", "valueFrom": {"resourceFieldRef": reference}}],
+              "volumeMounts": [{"name": "limits", "mountPath": "/limits"}]}
+    files = {"name": "limits", "downwardAPI": {"items": [{"path": "memory", "resourceFieldRef": reference}]}}
+    site.install({f"{BK}.replicas": 2, f"{BK}.podTemplate.spec": {"containers": [bookie], "volumes": [files]}})
+    limits = site.kubectl("exec", f"deployment/{AUTO_RECOVERY}", "--", "sh", "-c", 'echo "$LIMIT" "$(cat /limits/memory)"').split()
+    require(limits == ["384", "384"], f"AutoRecovery has the memory limits {limits}")
+    site.settings[f"{BK}.replicas"] = 1
+    with timed("the Jobs remove a bookie"):
+        site.run_apply()
+    site.serves()
+
+    site.apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "foreign"}, "binaryData": {"program": "f0VMRgIBAQA="}})
+    site.settings[f"{PV}.pravega.controllerPodTemplate.spec"] = {
+        "volumes": [{"name": "foreign", "configMap": {"name": "foreign", "defaultMode": 0o555}}],
+        "initContainers": [{"name": "foreign", "image": "pravega/pravega:0.13.0", "command": ["/foreign/program"],
+                            "volumeMounts": [{"name": "foreign", "mountPath": "/foreign"}],
+                            "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}}]}
+    site.apply_manifests()
+    site.status_shows("WrongArchitecture", "exit code 5", never="--replace", limit=120)
 
 
 def damage_ledger(site: Deployment) -> None:
