@@ -1,13 +1,17 @@
 #include "effective/graph_rules.h"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
 
+#include "graph/audit_addresses.h"
 #include "graph/audit_pod.h"
 #include "graph/budgets.h"
 #include "graph/write_node.h"
+#include "model/container_references.h"
 #include "program/metadata.h"
 #include "resources/limits.h"
 #include "resources/object_names.h"
@@ -46,6 +50,54 @@ std::string_view purpose_text(Purpose purpose) {
   }
 }
 
+// Sidecars that a webhook injects are not known here, so a missing container is only a warning.
+void check_container_references(const kube::PodTemplate& pod, detail::Findings& findings) {
+  const kube::PodSpec merged = detail::pod_view(at(pod.merged, "spec"));
+  const kube::PodSpec& spec = pod.merged.is_null() ? pod.spec : merged;
+  std::vector<std::string> names;
+  std::vector<const Value*> references;
+  const auto collect = [&](const auto& part) {
+    if (const Value* written = std::get_if<Value>(&part)) std::ranges::copy(resource_references(*written), std::back_inserter(references));
+  };
+  for (const auto* list : {&spec.containers, &spec.init_containers}) {
+    for (const kube::OrUser<kube::Container>& container : *list) {
+      const auto* generated = std::get_if<kube::Container>(&container);
+      names.emplace_back(generated != nullptr ? std::string_view(generated->name) : std::get<Value>(container).text_at("name"));
+      collect(container);
+      if (generated != nullptr) std::ranges::for_each(generated->env, collect);
+    }
+  }
+  std::ranges::for_each(spec.volumes, collect);
+  const auto check = [&](std::string_view name, const detail::PathOf& path, std::string_view effect) {
+    if (name.empty() || std::ranges::count(names, name) > 0) return;
+    findings.warning(Code::refused_value, path(),
+                     concat({"the pods of ", findings.object_text(), " have no container ", quoted(name), ", so ", effect}),
+                     concat({"use one of their containers (", join(names, ", "), "); if a webhook injects this one, waive this warning"}));
+  };
+  for (const Value* reference : references) {
+    check(reference->text_at("containerName"), [&] { return findings.path_to(*reference, "containerName"); }, "they do not start");
+  }
+  const auto check_annotation = [&](std::string_view key) {
+    check(annotated_container(key), [&] { return findings.path_to_key(key); }, "this profile is rejected or ignored");
+  };
+  for (const auto& annotation : pod.metadata.annotations) check_annotation(annotation.first);
+  for (const Member& annotation : members(at(pod.merged, {"metadata", "annotations"}))) {
+    if (!pod.metadata.annotations.contains(annotation.key)) check_annotation(annotation.key);
+  }
+}
+
+// The AWS SDK asks the node's metadata service last, after these sources.
+bool needs_node_credentials(const ServerConfig& store) {
+  if (store.storage.type != "S3" || !store.is_enabled("s3.connect.config.assumeRole.enable") || !store.unread.empty()) return false;
+  const Setting key = store.property_or_default("s3.connect.config.access.key");
+  const auto is_set = [&](std::string_view variable) { return store.variable(variable) != nullptr; };
+  constexpr auto kVariables =
+      std::to_array<std::string_view>({"AWS_ACCESS_KEY_ID", "AWS_WEB_IDENTITY_TOKEN_FILE", "AWS_PROFILE", "AWS_CONFIG_FILE",
+                                       "AWS_SHARED_CREDENTIALS_FILE", "AWS_CONTAINER_CREDENTIALS_FULL_URI"});
+  return key.known && key.value.empty() && std::ranges::none_of(kVariables, is_set) &&
+         store.system_property("aws.webIdentityTokenFile").empty();
+}
+
 class GraphRules {
  public:
   GraphRules(const Graph& graph, RenderedServers& servers, Mode mode, Diagnostics& diagnostics)
@@ -53,6 +105,10 @@ class GraphRules {
 
   void check_objects() {
     for (const Node& node : graph_.nodes) {
+      detail::Findings findings(node, mode_, diagnostics_);
+      if (const kube::PodTemplate* pod = pod_template_of(node)) check_container_references(*pod, findings);
+      audit_addresses(node, findings);
+      if (node.component == Component::segment_store && node.role == Role::workload) check_node_credentials(node);
       const bool is_edited_workload = !node.overlaid.is_null() && node.role == Role::workload;
       if (is_edited_workload) check_references(node);
       if (is_edited_workload && node.component == Component::zookeeper) check_ensemble_size(node);
@@ -148,6 +204,25 @@ class GraphRules {
              concat({"remove the label ", quoted(key), " from the pod template"}));
       }
     }
+  }
+
+  // No policy opens the metadata service, because it would give the node's permissions to the pods. A ServiceAccount that
+  // is not generated can have a role.
+  void check_node_credentials(const Node& workload) {
+    const kube::PodTemplate* pod = pod_template_of(workload);
+    if (!servers_.has_policies() || pod == nullptr) return;
+    const std::shared_ptr<const RenderedServer> server = servers_.read(workload);
+    if (!server || !needs_node_credentials(server->config)) return;
+    const Node* account = generated(workload, "ServiceAccount", used_account(*pod));
+    const auto is_role = [](const auto& annotation) { return annotation.first.ends_with("/role-arn"); };
+    if (account == nullptr || std::ranges::any_of(kube::metadata(account->object).annotations, is_role)) return;
+    detail::Findings findings(workload, mode_, diagnostics_);
+    findings.warning(
+        Code::blocked_connection, findings.path_to_key("longtermStorage"),
+        "the segment stores need the node's AWS credentials to assume the S3 role, but their NetworkPolicy blocks the instance "
+        "metadata service, so no segment container starts",
+        "set s3.credentialsSecret, or annotate their ServiceAccount with eks.amazonaws.com/role-arn; or allow 169.254.169.254/32 on "
+        "port 80 in your own NetworkPolicy, and waive this warning");
   }
 
   // A segment store reads its published address from the Service that has the name of its pod.

@@ -19,6 +19,20 @@ std::optional<std::int32_t> port_number(std::string_view text) {
   return port;
 }
 
+using AddressBytes = std::array<unsigned char, sizeof(in6_addr)>;
+
+// Clears the host bits, and writes a range of IPv4-mapped addresses as an IPv4 range. Another IPv6 address keeps its spelling.
+std::string network_text(std::string_view written, const AddressBytes& address, bool is_v4, std::size_t length) {
+  constexpr std::array<unsigned char, 12> kMappedPrefix = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+  AddressBytes network{};
+  for (std::size_t bit = 0; bit < length; ++bit) network[bit / 8] |= static_cast<unsigned char>(address[bit / 8] & (0x80U >> (bit % 8)));
+  const bool is_mapped = !is_v4 && std::equal(kMappedPrefix.begin(), kMappedPrefix.end(), network.begin());
+  const std::size_t skipped = is_mapped ? kMappedPrefix.size() : 0;
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  inet_ntop(is_v4 || is_mapped ? AF_INET : AF_INET6, &network[skipped], text.data(), text.size());
+  return concat({network == address && !is_mapped ? written : text.data(), "/", std::to_string(length - 8 * skipped)});
+}
+
 }  // namespace
 
 std::vector<Address> parse_addresses(std::string_view text) {
@@ -48,7 +62,7 @@ std::optional<AddressRange> parse_address_range(std::string_view text) {
   const std::size_t slash = text.find('/');
   if (slash == std::string_view::npos) return std::nullopt;
   const std::string address(text.substr(0, slash));
-  std::array<unsigned char, sizeof(in6_addr)> bytes{};
+  AddressBytes bytes{};
   const bool is_v4 = inet_pton(AF_INET, address.c_str(), bytes.data()) == 1;
   if (!is_v4 && inet_pton(AF_INET6, address.c_str(), bytes.data()) != 1) return std::nullopt;
   const std::size_t colon = std::min(text.find(':', slash), text.size());
@@ -56,10 +70,16 @@ std::optional<AddressRange> parse_address_range(std::string_view text) {
   int length = -1;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), length);
   if (error != std::errc() || end != digits.data() + digits.size() || length < 0 || length > (is_v4 ? 32 : 128)) return std::nullopt;
-  AddressRange range{std::string(text.substr(0, colon)), {}};
+  AddressRange range{network_text(address, bytes, is_v4, static_cast<std::size_t>(length)), {}};
+  range.is_normalized = range.cidr != text.substr(0, colon);
   if (colon == text.size()) return range;
   range.port = port_number(text.substr(colon + 1));
   return range.port ? std::optional(range) : std::nullopt;
+}
+
+std::string normal_cidr(const std::string& text) {
+  const std::optional<AddressRange> range = parse_address_range(text);
+  return range ? range->cidr : text;
 }
 
 bool has_query_parameter(std::string_view uri, std::string_view name) {

@@ -31,8 +31,13 @@ struct Address {
 struct AddressRange {
   std::string cidr;
   std::optional<std::int32_t> port;
+  // Whether `cidr` differs from the text. Kubernetes 1.36 rejects host bits, a length with leading zeros, and IPv4-mapped IPv6 addresses.
+  bool is_normalized = false;
 };
 [[nodiscard]] std::optional<AddressRange> parse_address_range(std::string_view text);
+
+// Returns the equivalent range that every Kubernetes version accepts. An invalid text stays unchanged.
+[[nodiscard]] std::string normal_cidr(const std::string& text);
 
 // A Service of this run, seen from a namespace.
 struct ServiceName {

@@ -50,9 +50,9 @@ NetworkPeerModel listed_peer(const NetworkPolicyPeer& written) {
   NetworkPeerModel peer;
   peer.verbatim = Value(Value::Map());
   if (written.ip_block) {
-    Value block = Value::map({{"cidr", value_or_empty(written.ip_block->cidr)}});
+    Value block = Value::map({{"cidr", normal_cidr(value_or_empty(written.ip_block->cidr))}});
     Value::List except;
-    for (const std::string& range : value_or_empty(written.ip_block->except)) except.emplace_back(range);
+    for (const std::string& range : value_or_empty(written.ip_block->except)) except.emplace_back(normal_cidr(range));
     if (!except.empty()) block.set("except", Value(std::move(except)));
     peer.verbatim.set("ipBlock", std::move(block));
   }

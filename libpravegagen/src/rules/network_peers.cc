@@ -7,7 +7,6 @@
 #include <charconv>
 #include <string>
 
-#include "program/address.h"
 #include "rules/rule_tools.h"
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
@@ -18,13 +17,15 @@ namespace pvg {
 namespace {
 
 // Returns the address family and the bits of the prefix, one character each. The text of a range starts with that of any range around it.
-std::string range_prefix(const std::string& text, const FieldPath& path, DecodeContext& context) {
-  const auto range = parse_address_range(text);
+std::string range_prefix(const std::string& written, const FieldPath& path, DecodeContext& context) {
+  const auto range = parse_address_range(written);
   if (!range || range->port) {
-    context.error(Code::bad_address_range, path, quoted(text) + " is not a valid CIDR range",
+    context.error(Code::bad_address_range, path, quoted(written) + " is not a valid CIDR range",
                   "use a range such as 10.0.0.0/16, or 10.0.0.1/32 for one address");
     return {};
   }
+  check_normalized(*range, path, context);
+  const std::string& text = range->cidr;
   const std::size_t slash = text.find('/');
   const bool is_v6 = text.find(':') < slash;
   std::array<unsigned char, sizeof(in6_addr)> bytes{};
@@ -96,6 +97,13 @@ void check_peer_selector(const std::optional<Value>& selector, const FieldPath& 
 }
 
 }  // namespace
+
+void check_normalized(const AddressRange& range, const FieldPath& path, DecodeContext& context) {
+  if (!range.is_normalized) return;
+  context.warning(Code::bad_address_range, path,
+                  "Kubernetes 1.36 and later reject this form of a CIDR range, so it is rendered as " + range.cidr,
+                  concat({"use ", range.cidr, range.port ? ":" + std::to_string(*range.port) : "", " if you mean that range"}));
+}
 
 void check_address_ranges(const TextList& ranges, const FieldPath& list, DecodeContext& context) {
   for (std::size_t i = 0; i < ranges.size(); ++i) range_prefix(ranges[i], list / i, context);

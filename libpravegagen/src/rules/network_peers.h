@@ -3,12 +3,15 @@
 
 #include <vector>
 
+#include "program/address.h"
 #include "resources/render_config.h"
 #include "resources/resource.h"
 #include "schema/context.h"
 
 namespace pvg {
 
+// Warns if the rendered range differs from the written one. With host bits, the user can have meant a single address.
+void check_normalized(const AddressRange& range, const FieldPath& path, DecodeContext& context);
 void check_address_ranges(const TextList& ranges, const FieldPath& list, DecodeContext& context);
 void check_peers(const std::vector<NetworkPolicyPeer>& peers, const FieldPath& list, DecodeContext& context);
 

@@ -193,19 +193,21 @@ void check_network(const Program& program, const RunConfig& config, Diagnostics&
     report(config, Severity::error, Code::not_in_enum, {"spec", "ipFamilies"},
            "the servers use only IPv4, so this list must contain only that family", "set `ipFamilies: [IPv4]`", diagnostics);
   }
-  if (network.clients || network.metrics) {
-    const Source no_text;
-    DecodeContext context(*config.document, no_text, Mode::hardened, UnknownFields::standard, diagnostics);
-    check_policy_peers(program, network, context);
-  }
+  if (!config.spec.network_policy) return;
+  const Source no_text;
+  DecodeContext context(*config.document, no_text, Mode::hardened, UnknownFields::standard, diagnostics);
+  check_policy_peers(program, network, context);
   const FieldPath path = {"spec", "networkPolicy", "apiServer"};
   const TextList& addresses = value_or_empty(network.api_server);
   for (std::size_t i = 0; i < addresses.size(); ++i) {
-    if (parse_address_range(addresses[i])) continue;
+    if (const std::optional<AddressRange> range = parse_address_range(addresses[i])) {
+      check_normalized(*range, path / i, context);
+      continue;
+    }
     report(config, Severity::error, Code::bad_address_range, path / i, "'" + addresses[i] + "' is not a valid CIDR range",
            "use a range such as 10.0.0.1/32, or 10.0.0.1/32:8443 to include a port", diagnostics);
   }
-  const auto is_v6 = [](const std::string& text) { return text.substr(0, text.find('/')).find(':') != std::string::npos; };
+  const auto is_v6 = [](const std::string& text) { return normal_cidr(text).find(':') != std::string::npos; };
   if (!addresses.empty() && std::all_of(addresses.begin(), addresses.end(), is_v6)) {
     report(config, Severity::warning, Code::bad_address, path,
            "all API server addresses are IPv6; the images support only IPv4, so their pods do not start in an IPv6-only cluster",
