@@ -12,7 +12,7 @@ fi
 [ -n "$TOKEN" ] || dynamic=${dynamic:-$HAS_PLUGIN}
 case $dynamic in [Tt][Rr][Uu][Ee])
     # A controller is ready only after it has created its internal streams on the segment stores.
-    until [ "$(curl -fsSk -m 60 "$CONTROLLER/v1/health/readiness")" = true ]; do sleep 5; done
+    until [ "$(curl -fsSk --noproxy '*' -m 60 "$CONTROLLER/v1/health/readiness")" = true ]; do sleep 5; done
     echo 'The controller is ready. No test stream was created, because the credentials come from a plugin'
     exit
 esac

@@ -6,7 +6,7 @@ request() {
     set -- -sS -m 60 -o /dev/null -w '%{http_code}' -X "$method" -H 'Content-Type: application/json'
     [ -z "$body" ] || set -- "$@" -d "$body"
     [ -z "${METHOD-}" ] || set -- "$@" -H "Authorization: $METHOD $TOKEN"
-    status=$(curl -k "$@" "$CONTROLLER/v1/scopes$path")
+    status=$(curl -k --noproxy '*' "$@" "$CONTROLLER/v1/scopes$path")
     case " $expected " in *" $status "*) return 0 ;; esac
     echo "$method /v1/scopes$path returned HTTP status $status (expected: $expected)"
     return 1

@@ -51,9 +51,10 @@ TextMap logging_data(std::string_view loggers, std::string_view root_level) {
   return {{kLoggingFile, concat({kLogbackStart, loggers, "  <root level=\"", root_level, kLogbackAfterLevel})}};
 }
 
-// The certificate names the Service, not the loopback address, so it is not verified there.
+// The certificate names the Service, not the loopback address, so it is not verified there. curl would send even this request
+// to the proxy that a variable such as http_proxy names.
 std::string ask_health(const HealthServer& server, std::string_view arguments, std::string_view what) {
-  return concat({"curl -fsS ", server.tls ? "-k " : "", "-m 4 ", arguments, server.tls ? "https" : "http",
+  return concat({"curl -fsS --noproxy '*' ", server.tls ? "-k " : "", "-m 4 ", arguments, server.tls ? "https" : "http",
                  "://localhost:", std::to_string(server.port), "/v1/health/", what});
 }
 

@@ -4,7 +4,7 @@
 query() { # PATH FILTER
     local account=/var/run/secrets/kubernetes.io/serviceaccount
     sed 's/^/Authorization: Bearer /' $account/token |
-        curl -fsS -m 10 --cacert $account/ca.crt -H @- "https://kubernetes.default.svc/api/v1/$1" | jq -r "first($2) // empty"
+        curl -fsS --noproxy '*' -m 10 --cacert $account/ca.crt -H @- "https://kubernetes.default.svc/api/v1/$1" | jq -r "first($2) // empty"
 }
 
 read_external_address() {
