@@ -81,8 +81,15 @@ std::string quoted_pattern(std::string_view name) {
 
 std::string set_pods_pattern(std::string_view set_pattern) { return joined(set_pattern, "[0-9]+"); }
 
-// The hash of the pod template, and five letters.
-std::string deployment_pods_pattern(std::string_view name) { return joined(quoted_pattern(name), "[a-z0-9]+-[a-z0-9]{5}"); }
+// Kubernetes truncates "NAME-HASH-" to 58 characters, and appends five random ones. The hash has at most ten characters.
+std::string deployment_pods_pattern(std::string_view name) {
+  constexpr std::size_t kLongestPrefix = 58;
+  constexpr std::size_t kLongestHash = 10;
+  const std::string start = joined(name, "");
+  if (start.size() >= kLongestPrefix) return quoted_pattern(start.substr(0, kLongestPrefix)) + "[a-z0-9]{5}";
+  const bool is_complete = start.size() + kLongestHash < kLongestPrefix;
+  return quoted_pattern(start) + (is_complete ? "[a-z0-9]+-[a-z0-9]{5}" : "[a-z0-9]+-?[a-z0-9]{5}");
+}
 
 std::string claims_pattern(std::string_view template_pattern, std::string_view set_pattern) {
   return joined(template_pattern, set_pods_pattern(set_pattern));
