@@ -74,10 +74,12 @@ ReadError read_error(std::string_view errors) {
   return out;
 }
 
-// Reads with the same key are combined into one call of kubectl. Optional kinds are separated by API group, because kubectl fails entirely
-// if one type is unknown.
+// Reads with the same key are combined into one call of kubectl. Each kind that needs a CRD has its own call, because kubectl fails
+// entirely if one type is unknown.
 std::string call_key(const pvg::Value& read) {
-  if (is_cluster_scoped_read(read)) return std::string(read.text_at("id"));
+  const bool needs_crd = read.find("labelSelector") != nullptr && read.text_at("kind") != "Pod" &&
+                         read.text_at("apiVersion").find(".k8s.io/") == std::string_view::npos;
+  if (is_cluster_scoped_read(read) || needs_crd) return std::string(read.text_at("id"));
   const std::string_view group = read.find("name") != nullptr            ? "named"
                                  : read.text_at("kind") == "Pod"         ? read.text_at("labelSelector")
                                  : read.find("labelSelector") != nullptr ? read.text_at("apiVersion")
