@@ -343,6 +343,33 @@ class NextTest(VolumeCase):
             self.finish({ZK: {"persistence": {"annotations": {"backup": value}}}})
             self.assertEqual({at(claim, "metadata", "annotations", "backup") for claim in self.cluster.all(PVC)}, {value})
 
+    def test_attributes_class_reaches_existing_claims(self) -> None:
+        def patch(name: str) -> dict:
+            journal = {BK: {"storage": {"journalVolumeClaimTemplate": volume("10Gi", volumeAttributesClassName=name)}}}
+            return journal | member_volume("20Gi", volumeAttributesClassName=name) | shared_volume("50Gi", volumeAttributesClassName=name)
+
+        def classes() -> set[tuple[str, object]]:
+            return {(claim.name.split("-")[0], claim["spec"].get("volumeAttributesClassName")) for claim in self.cluster.all(PVC)}
+
+        self.install(HARDENED)
+        pods = {pod.uid for pod in self.cluster.all("Pod") if is_ready(pod)}
+        self.interrupt(patch("fast"), f"patch {PVC}/journal-bk-bookie-1")
+        self.finish(patch("fast"))
+        self.assertEqual(classes(), {("data", "fast"), ("journal", "fast"), ("pravega", "fast"), ("ledger", None), ("index", None)})
+        self.assertLessEqual(pods, {pod.uid for pod in self.cluster.all("Pod")})
+        self.stop()
+        self.finish(patch("faster"))
+        self.assertEqual(classes(), {("data", "faster"), ("journal", "faster"), ("pravega", "faster"), ("ledger", None), ("index", None)})
+
+    def test_labels_reach_existing_claims(self) -> None:
+        """Only operator mode copies labels to a volumeClaimTemplate."""
+        self.install(OPERATOR_MODE)
+        for labels in ({"backup": "daily"}, {"backup": "weekly"}, {}):
+            self.finish({ZK: {"labels": labels}})
+            found = {(at(claim, "metadata", "labels", "backup"), at(claim, "metadata", "labels", "app")) for claim in self.cluster.all(PVC)
+                     if claim.name.startswith("data-")}
+            self.assertEqual(found, {(labels.get("backup"), "zk")})
+
 
 class ReconcileTest(NextTest):
     executor = "reconcile"

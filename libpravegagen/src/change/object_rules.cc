@@ -46,10 +46,15 @@ void check_immutable_field(const ComparedObject& object, const FieldChange& fiel
 
 void check_claim_field(const ComparedObject& claim, const FieldChange& field, Comparison& comparison) {
   if (!is_at_or_below(field.path, "spec") || (!is_fixed(claim.kind, field.path) && is_growth(field))) return;
-  comparison.report_object(claim, {Verdict::forbidden, Code::immutable_field, field.path,
-                                   concat({"in ", title(claim), ", ", field.path, " cannot change", scalar_change(field),
-                                           ": the API server accepts only a size increase for an existing PersistentVolumeClaim"}),
-                                   "restore the previous value, or create a new PersistentVolumeClaim and copy the data to it"});
+  if (is_claim_update(field.path, field)) return;
+  const bool is_class = field.path.ends_with(kAttributesClass);
+  comparison.report_object(claim,
+                           {Verdict::forbidden, Code::immutable_field, field.path,
+                            concat({"in ", title(claim), ", ", field.path, " cannot change", scalar_change(field),
+                                    is_class ? ": the API server does not remove the VolumeAttributesClass of a volume"
+                                             : ": the API server accepts only a size increase for an existing PersistentVolumeClaim"}),
+                            is_class ? "set the field to a VolumeAttributesClass with the parameters that you want"
+                                     : "restore the previous value, or create a new PersistentVolumeClaim and copy the data to it"});
 }
 
 void check_issuer(const ComparedObject& certificate, const FieldChange& field, Comparison& comparison) {
@@ -78,14 +83,13 @@ void check_claim_templates(const ObjectDifference& difference, const ComparedObj
     if (!path.starts_with(kPrefix) || end == std::string_view::npos) continue;
     const std::string_view inner = path.substr(end + 3);
     comparison.report_object(
-        set,
-        {Verdict::needs_plan, Code::immutable_field, field.path,
-         concat({"in the volumeClaimTemplate \"", path.substr(kPrefix.size(), end - kPrefix.size()), "\" of ", title(set), ", ", inner,
-                 " cannot change", scalar_change(field), ": volumeClaimTemplates are immutable"}),
-         inner == "spec.resources.requests.storage" && is_growth(field)
-             ? "run `pravegagen apply`, which expands the volumes; their StorageClass must allow volume expansion"
-             : concat({kRecreateAlone,
-                       inner.starts_with("metadata.annotations") ? "" : "; the change then applies only to new PersistentVolumeClaims"})});
+        set, {Verdict::needs_plan, Code::immutable_field, field.path,
+              concat({"in the volumeClaimTemplate \"", path.substr(kPrefix.size(), end - kPrefix.size()), "\" of ", title(set), ", ", inner,
+                      " cannot change", scalar_change(field), ": volumeClaimTemplates are immutable"}),
+              inner == "spec.resources.requests.storage" && is_growth(field)
+                  ? "run `pravegagen apply`, which expands the volumes; their StorageClass must allow volume expansion"
+                  : concat({kRecreateAlone,
+                            is_claim_update(inner, field) ? "" : "; the change then applies only to new PersistentVolumeClaims"})});
   }
 }
 

@@ -26,7 +26,8 @@ bool is_at_or_below(std::string_view path, std::string_view field) {
 
 bool is_fixed(std::string_view kind, std::string_view path) {
   if (kind == "StatefulSet" && is_at_or_below(path, "spec.volumeClaimTemplates")) return true;
-  if (kind == "PersistentVolumeClaim") return is_at_or_below(path, "spec") && path != "spec.resources.requests.storage";
+  if (kind == "PersistentVolumeClaim")
+    return is_at_or_below(path, "spec") && path != "spec.resources.requests.storage" && path != "spec.volumeAttributesClassName";
   const std::vector<FixedField>& fields = fixed_fields();
   return std::any_of(fields.begin(), fields.end(),
                      [&](const FixedField& fixed) { return fixed.kind == kind && is_at_or_below(path, fixed.path.text()); });

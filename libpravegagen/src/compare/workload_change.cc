@@ -5,6 +5,7 @@
 
 #include "compare/fixed_fields.h"
 #include "compare/object_shapes.h"
+#include "text/trim.h"
 #include "value/quantity.h"
 
 namespace pvg {
@@ -33,7 +34,7 @@ void read_claim_change(const FieldChange& field, WorkloadChange& out) {
     (field.kind == ChangeKind::added ? out.new_claims : out.lost_claims).push_back(name);
   } else if (rest == kStorage && is_growth(field)) {
     out.growth.push_back({name, field.after.string()});
-  } else if (!rest.starts_with(".metadata.annotations")) {
+  } else if (rest.empty() || !is_claim_update(rest.substr(1), field)) {
     out.kept_claims.push_back(name + std::string(rest));
   }
 }
@@ -61,7 +62,15 @@ bool is_growth(const FieldChange& field) {
   return before && after && *before < *after;
 }
 
+// The VolumeAttributesClass of a volume can be replaced, but not removed.
+bool is_claim_update(std::string_view path, const FieldChange& field) {
+  if (path == concat({"spec.", kAttributesClass})) return field.after.is_string() && !field.after.string().empty();
+  return is_at_or_below(path, "metadata.labels") || is_at_or_below(path, "metadata.annotations");
+}
+
 const Value& requested_storage(const Value& claim) { return at(claim, {"spec", "resources", "requests", "storage"}); }
+
+std::string_view attributes_class(const Value& claim) { return at(claim, "spec").text_at(kAttributesClass); }
 
 bool requests_less(const Value& claim, const Value& other) {
   return is_growth({ChangeKind::changed, {}, {}, requested_storage(claim), requested_storage(other)});

@@ -40,8 +40,14 @@ struct WorkloadChange {
 // Returns whether a quantity increases.
 [[nodiscard]] bool is_growth(const FieldChange& field);
 
+inline constexpr std::string_view kAttributesClass = "volumeAttributesClassName";
+
+// Whether the API server accepts this change, apart from an expansion, for a bound PVC. `path` is that of the field inside the PVC.
+[[nodiscard]] bool is_claim_update(std::string_view path, const FieldChange& field);
+
 // These accept a PVC, a volumeClaimTemplate or a patch. The comparison is false if either side has no size.
 [[nodiscard]] const Value& requested_storage(const Value& claim);
+[[nodiscard]] std::string_view attributes_class(const Value& claim);
 [[nodiscard]] bool requests_less(const Value& claim, const Value& other);
 
 // Names of a set's claim templates.

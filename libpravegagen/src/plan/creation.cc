@@ -86,7 +86,7 @@ void add_creation(const Group& group, const ComparedObject& workload, Stage stag
         "old or new, need separate nodes.");
   }
   expand_retained_claims(workload, state.live, stage);
-  annotate_claims(nullptr, workload, state.live, stage);
+  update_claims(nullptr, workload, state.live, stage);
   if (const std::int64_t pods = live_pod_count(workload, state.live); pods > 0) {
     adopt_pods(workload, pods, state, stage);
   } else {

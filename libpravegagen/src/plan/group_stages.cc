@@ -150,11 +150,14 @@ class GroupPlanner {
       note_disruption(change, stage);
       const bool is_recreated = change.before != nullptr && fixed_change(*change.difference) == NewValue::recreate;
       if (is_recreated) stage.actions.push_back(steps::remove_for(*change.after));
-      // A claim never shrinks, so there is no way back.
+      // A PVC never shrinks or loses its VolumeAttributesClass, so these changes have no rollback.
       const bool grows =
           change.after->kind == "PersistentVolumeClaim" && change.before != nullptr && changes_field(*change.difference, "spec.resources");
       if (grows) stage.notes.emplace_back(kExpansionNote);
-      if (change.before != nullptr && !is_recreated && !grows) restored.push_back({change.difference, change.before, change.before});
+      const bool gets_class =
+          change.before != nullptr && attributes_class(change.before->tree).empty() && !attributes_class(change.after->tree).empty();
+      if (change.before != nullptr && !is_recreated && !grows && !gets_class)
+        restored.push_back({change.difference, change.before, change.before});
       expands = expands || grows;
       if (change.before == nullptr || is_recreated || is_data(*change.after)) {
         applied.push_back(change.after);
@@ -271,7 +274,7 @@ class GroupPlanner {
     }
     note_clients(change.clients, stage);
     grow_claims(after, what, stage);
-    annotate_claims(change.before, after, state_.live, stage);
+    update_claims(change.before, after, state_.live, stage);
     if (what.recreate) {
       take_down(after, what, stage);
       stage.actions.back().preconditions.absent_claim = next_claim(after, what.replicas_before.value_or(0), state_.live);

@@ -38,7 +38,7 @@ Value template_named(const ComparedObject* set, std::string_view name) {
 bool needs_new_claim(const ComparedObject* claim, const Value& desired, const Value& previous) {
   if (claim == nullptr || !change::is_blank_claim(*claim)) return false;
   if (is_being_deleted(claim->tree) && has_storage_finalizer(claim->tree)) return true;
-  for (const std::string_view field : {"storageClassName", "accessModes", "volumeMode", "selector"}) {
+  for (const std::string_view field : {"storageClassName", "accessModes", "volumeMode", "selector", "volumeAttributesClassName"}) {
     const Value& current = at(claim->tree, {"spec", field});
     const Value& wanted = at(desired, {"spec", field});
     if (current != wanted && (!wanted.is_null() || (field != "volumeMode" && current == at(previous, {"spec", field})))) return true;
@@ -93,6 +93,8 @@ void adapt_applied_claims(const LiveState& live, std::vector<Action>& actions) {
         deletions.push_back(delete_blank_claim(*claim));
         continue;
       }
+      if (const std::string_view current = attributes_class(claim->tree); attributes_class(manifest).empty() && !current.empty())
+        manifest.find("spec")->set(kAttributesClass, current);
       for (const std::string_view field : {"dataSource", "dataSourceRef", "selector", "volumeName", "storageClassName"}) {
         const Value& value = at(claim->tree, {"spec", field});
         const bool is_chosen = field.ends_with("Name") && at(claim->tree, {"spec", "dataSource"}).is_null() &&
@@ -103,6 +105,62 @@ void adapt_applied_claims(const LiveState& live, std::vector<Action>& actions) {
     }
   }
   actions.insert(actions.begin(), deletions.begin(), deletions.end());
+}
+
+// The StatefulSet controller gives its PVCs the labels of the selector. The listed labels prove ownership, so a plan must not add
+// them to a restored PVC.
+bool is_reserved_claim_label(std::string_view key, const ComparedObject* before, const ComparedObject& set) {
+  const auto selects = [&](const ComparedObject* one) {
+    return one != nullptr && !at(one->tree, {"spec", "selector", "matchLabels", key}).is_null();
+  };
+  return selects(before) || selects(&set) ||
+         std::ranges::count(split("app release uid bookkeeper_cluster pravega_cluster app.kubernetes.io/managed-by", ' '), key) > 0;
+}
+
+// Returns the merge patch with the mutable fields, except for the size, in which a volumeClaimTemplate differs from the previous one.
+Value template_patch(const ComparedObject* before, const ComparedObject& set, std::string_view name) {
+  const Value previous = template_named(before, name);
+  const Value desired = template_named(&set, name);
+  // Only operator mode has the label `uid`, and copies ZooKeeper's labels to the template. The PVCs keep them when the mode changes.
+  const auto has_uid = [](const Value& claim) { return !at(claim, {"metadata", "labels", "uid"}).is_null(); };
+  const bool leaves_operator_mode = has_uid(previous) && !has_uid(desired);
+  Value metadata;
+  for (const std::string_view field : {"annotations", "labels"}) {
+    Value changes = members(at(desired, {"metadata", field}));
+    for (const Member& old : members(at(previous, {"metadata", field}))) {
+      if (changes.find(old.key) == nullptr && !(leaves_operator_mode && field == "labels")) changes.set(old.key, {});
+      if (at(changes, old.key) == old.value) changes.erase(old.key);
+    }
+    erase_if(changes.members(), [&](const Member& one) {
+      // The API server rejects a change of this annotation.
+      return field == "labels" ? is_reserved_claim_label(one.key, before, set) : one.key == "volume.beta.kubernetes.io/storage-class";
+    });
+    if (!changes.empty()) metadata.set(field, std::move(changes));
+  }
+  Value out;
+  if (!metadata.empty()) out.set("metadata", std::move(metadata));
+  const std::string_view wanted = attributes_class(desired);
+  if (!wanted.empty() && wanted != attributes_class(previous)) out.set("spec", Value::map({{kAttributesClass, wanted}}));
+  return out;
+}
+
+Value without_current_values(const Value& patch, const Value& current) {
+  Value out;
+  for (const Member& one : members(patch)) {
+    if (one.value.is_map()) {
+      if (Value rest = without_current_values(one.value, at(current, one.key)); !rest.empty()) out.set(one.key, std::move(rest));
+    } else if (one.value != at(current, one.key)) {
+      out.set(one.key, one.value);
+    }
+  }
+  return out;
+}
+
+std::string update_title(const Value& patch, const ComparedObject& claim) {
+  std::vector<std::string> parts;
+  for (const Member& field : members(at(patch, "metadata"))) parts.push_back("the " + field.key);
+  if (!attributes_class(patch).empty()) parts.emplace_back("the VolumeAttributesClass");
+  return concat({"Update ", join(parts, " and "), " of ", title_of(claim)});
 }
 
 }  // namespace
@@ -163,21 +221,24 @@ void adapt_to_live_claims(const RolloutInput& input, const LiveState& live, Stag
   }
 }
 
-void annotate_claims(const ComparedObject* before, const ComparedObject& set, const LiveState& live, Stage& stage) {
-  const std::int64_t count = std::max(desired_replicas(set.tree), before == nullptr ? 0 : desired_replicas(before->tree));
+void update_claims(const ComparedObject* before, const ComparedObject& set, const LiveState& live, Stage& stage) {
+  // A scale-up reuses the PVCs of stopped pods.
+  const std::int64_t count =
+      live.pods_with_claims(set, std::max(desired_replicas(set.tree), before == nullptr ? 0 : desired_replicas(before->tree)));
   for (const std::string& name : claim_templates(set)) {
     const Value previous = template_named(before, name);
-    Value changes = members(at(template_named(&set, name), {"metadata", "annotations"}));
-    for (const Member& old : members(at(previous, {"metadata", "annotations"}))) {
-      if (changes.find(old.key) == nullptr) changes.set(old.key, {});
-      if (at(changes, old.key) == old.value) changes.erase(old.key);
-    }
-    changes.erase("volume.beta.kubernetes.io/storage-class");  // The API server rejects a change of this annotation.
+    const Value changes = template_patch(before, set, name);
     for (ServerPod pod{set, 0}; pod.ordinal < count && !changes.empty(); ++pod.ordinal) {
       const ComparedObject claim = named_claim(set.namespace_, concat({name, "-", pod.name()}));
-      if (previous.is_null() && live.find(claim) == nullptr) continue;
-      stage.actions.push_back({"Update the annotations of " + title_of(claim),
-                               op::Patch{Value::map({{"metadata", Value::map({{"annotations", changes}})}})}, reference_of(claim)});
+      const ComparedObject* current = live.find(claim);
+      if (previous.is_null() && current == nullptr) continue;
+      Value patch = current == nullptr ? changes : without_current_values(changes, current->tree);
+      if (current != nullptr && !attributes_class(patch).empty() && at(current->tree, "status").text_at("phase") == "Pending") {
+        patch.erase("spec");
+        if (!change::is_blank_claim(*current))
+          stage.notes.push_back(title_of(claim) + " is not bound yet, so it keeps its VolumeAttributesClass.");
+      }
+      if (!patch.empty()) stage.actions.push_back({update_title(patch, claim), op::Patch{patch}, reference_of(claim)});
     }
   }
 }

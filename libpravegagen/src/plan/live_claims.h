@@ -17,8 +17,9 @@ void accept_live_claims(std::vector<ComparedObject>& before, std::vector<Compare
 // Replaces the PVCs that were never bound and differ from the input, and drops the expansion of PVCs that are already large enough.
 void adapt_to_live_claims(const RolloutInput& input, const LiveState& live, Stages& stages);
 
-// Kubernetes copies the annotations of a volumeClaimTemplate only to new PVCs. `before` is null if the StatefulSet does not exist.
-void annotate_claims(const ComparedObject* before, const ComparedObject& set, const LiveState& live, Stage& stage);
+// Kubernetes copies the labels, the annotations and the VolumeAttributesClass of a volumeClaimTemplate only to new PVCs. `before` is null
+// if the StatefulSet does not exist.
+void update_claims(const ComparedObject* before, const ComparedObject& set, const LiveState& live, Stage& stage);
 
 // Whether existing bookies get another ledger volume. `before` is null if the StatefulSet does not exist.
 [[nodiscard]] bool adds_ledger_volume(const ComparedObject* before, const ComparedObject& set, const LiveState& live);

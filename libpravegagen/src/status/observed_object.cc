@@ -163,15 +163,20 @@ std::string ended(const Value& container, std::string_view state) {
 void add_container_trouble(const Value& container, std::vector<Trouble>& out) {
   const std::string name = "container " + std::string(container.text_at("name"));
   const std::string_view reason = text_at(container, "state.waiting.reason");
+  // The runtime reports the error itself if it cannot create the process. Otherwise, only the log has it.
+  const std::string_view state = reason.empty() ? "state.terminated.message" : "lastState.terminated.message";
+  const std::optional<Trouble> architecture = wrong_architecture(text_at(container, state));
+  if (architecture) out.push_back(*architecture);
+  const std::string_view replace_if = architecture ? "" : kIfDataInvalid;
   if (!reason.empty() && reason != "ContainerCreating" && reason != "PodInitializing") {
     std::string message = name + ": " + std::string(text_at(container, "state.waiting.message"));
     const std::string before = ended(container, "lastState.terminated");
     if (!before.empty()) message += "; " + before;
-    out.push_back({Weight::blocks, std::string(reason), std::move(message), reason == "CrashLoopBackOff" ? kIfDataInvalid : ""});
+    out.push_back({Weight::blocks, std::string(reason), std::move(message), reason == "CrashLoopBackOff" ? replace_if : ""});
   } else if (number_at(container, "state.terminated.exitCode") != 0) {
     const std::string_view cause = text_at(container, "state.terminated.reason");
     out.push_back(
-        {Weight::blocks, std::string(cause), name + ": " + ended(container, "state.terminated"), cause == "Error" ? kIfDataInvalid : ""});
+        {Weight::blocks, std::string(cause), name + ": " + ended(container, "state.terminated"), cause == "Error" ? replace_if : ""});
   } else if (member_at(container, "lastState.terminated") != nullptr) {
     // A bookie also exits with code 0 after a failure.
     out.push_back({Weight::note, "Restarted",
@@ -321,6 +326,21 @@ void observe_expansion(const Value& tree, ObservedObject& out) {
   out.troubles.push_back({Weight::note, "ExpansionPending", std::move(message)});
 }
 
+// The volume still works with its previous parameters.
+void observe_modification(const Value& tree, ObservedObject& out) {
+  const Value& progress = at(tree, {"status", "modifyVolumeStatus"});
+  if (progress.text_at("status").empty()) return;
+  const std::string message =
+      concat({"the volume does not have VolumeAttributesClass ", progress.text_at("targetVolumeAttributesClassName")});
+  if (const Value* error = condition(tree, "ModifyVolumeError"); is(error, "True")) {
+    out.troubles.push_back({Weight::note, "ModificationFailed", concat({message, ": ", error->text_at("message")})});
+  } else if (progress.text_at("status") == "Infeasible") {
+    out.troubles.push_back({Weight::note, "ModificationFailed", message + ", because the CSI driver rejects its parameters"});
+  } else {
+    out.troubles.push_back({Weight::note, "ModificationPending", message + " yet; check that this class exists"});
+  }
+}
+
 bool awaits_first_pod(const Value& job) {
   if (is(condition(job, "Complete"), "True") || is(condition(job, "Failed"), "True")) return false;
   return number_at(job, "status.active") == 0 && number_at(job, "status.failed") == 0 && number_at(job, "status.succeeded") == 0;
@@ -408,6 +428,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     out.local_provisioner = local_provisioner(tree);
     if (text_at(tree, "status.phase") == "Pending") out.awaited = Awaited::volume;
     if (out.troubles.empty()) observe_expansion(tree, out);
+    observe_modification(tree, out);
   } else if (object.kind == "Service") {
     out.troubles = service_troubles(tree);
   } else if (object.kind == "Job") {
@@ -447,6 +468,14 @@ void observe_event(const Value& event, ObservedObject& object) {
         std::max({event.text_at("lastTimestamp"), event.text_at("eventTime"), text_at(event, "series.lastObservedTime")}));
     if (!object.failed_create || object.failed_create->time <= time) object.failed_create = FailedCreate{time, message};
   }
+}
+
+std::optional<Trouble> wrong_architecture(std::string_view output) {
+  if (lower_case(output).find("exec format error") == std::string::npos) return std::nullopt;
+  return Trouble{
+      Weight::blocks, "WrongArchitecture",
+      "an image of the pod is not built for the CPU architecture of its node (\"exec format error\"); for a pravega/* image, add "
+      "`nodeSelector: {kubernetes.io/arch: amd64}` to the component's pod template, and run `pravegagen apply`"};
 }
 
 std::string lost_node_advice(const Value& pod) {

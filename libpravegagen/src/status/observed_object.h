@@ -113,6 +113,9 @@ using ObservedObjects = std::map<std::string, ObservedObject>;  // by object_key
 // Records an Event about the object, if it explains why the object still waits for a volume, an expansion, a pod or its start.
 void observe_event(const Value& event, ObservedObject& object);
 
+// Recognizes the log or the termination message of a container whose image is built for another CPU.
+[[nodiscard]] std::optional<Trouble> wrong_architecture(std::string_view output);
+
 // Returns the cause and the remedy for a pod whose node is lost.
 [[nodiscard]] std::string lost_node_advice(const Value& pod);
 

@@ -89,4 +89,34 @@ def larger_claims(s: SmallCluster) -> None:
     expect(found == ["120Gi", "100Gi", "120Gi"], f"the sizes are {found}")
 
 
-SCENARIOS: Scenarios = {stopped: BOTH, partial_sync_completed: APPLY, partial_sync_reverted: APPLY, restored_claim: BOTH, larger_claims: BOTH}
+def mutable_claim_fields(s: SmallCluster) -> None:
+    """a new VolumeAttributesClass, label and annotation reach the existing PVCs, and no pod restarts"""
+    shared = (PV, "spec/pravega/longtermStorage/filesystem/persistentVolumeClaimTemplate/volumeAttributesClassName")
+    fields = (shared, (ZK, "spec/persistence/spec/volumeAttributesClassName"), (BK, f"{SIZE}/volumeAttributesClassName"))
+    s.deploy(s.deployment())
+    pods, patterns = s.uids("Pod") - s.uids("Pod", "*-size-*"), ("pv-tier2", "data-*", "ledger-*")
+    s.flags += " --overlay=labels.jsonnet"
+    for value in ("fast", "faster"):
+        metadata = {"labels+": {"tier": value, value: "true"}, "annotations+": {"tier": value}}
+        text = "{metadata+: " + str(metadata).replace("+'", "'+") + "}"
+        sets = "{statefulSet+: {spec+: {volumeClaimTemplates: [one + " + text + " for one in super.volumeClaimTemplates]}}}"
+        (s.folder / "labels.jsonnet").write_text("{zookeeper+: " + sets + ", bookie+: " + sets + ", longTermStorage+: {claim+: " + text + "}}")
+        s.edit(dict.fromkeys(fields, value))
+        s.run()
+        s.expect_no_changes()
+        for pattern in patterns:
+            (claim,) = s.objects(PVC, pattern).values()
+            labels = claim["metadata"]["labels"]
+            found = [claim["spec"].get("volumeAttributesClassName"), labels.get("tier"), claim["metadata"]["annotations"].get("tier"),
+                     *(labels.keys() & {"fast", "faster"})]
+            expect(found == [value] * 4, f"{pattern} has {found}")
+    s.edit(dict.fromkeys(fields) | {(shared[0], shared[1].replace("volumeAttributesClassName", "resources/requests/storage")): "20Gi"})
+    s.run()
+    s.expect_no_changes()
+    found = [claim["spec"].get("volumeAttributesClassName") for pattern in patterns for claim in s.objects(PVC, pattern).values()]
+    expect(found == ["faster"] * 3, f"without the field, the classes are {found}")
+    expect(pods <= s.uids("Pod"), "a pod has restarted")
+
+
+SCENARIOS: Scenarios = {stopped: BOTH, partial_sync_completed: APPLY, partial_sync_reverted: APPLY, restored_claim: BOTH, larger_claims: BOTH,
+                        mutable_claim_fields: BOTH}
