@@ -76,7 +76,7 @@ spec:
   version: $version   # The image tag.
 $security  pravega:
     image: {repository: $pravega_image}
-    controllerReplicas: $controllers
+$architecture    controllerReplicas: $controllers
     controllerResources: {requests: {cpu: $controller_cpu, memory: $controller_memory}, limits: {memory: $controller_memory}}
     segmentStoreReplicas: $stores
     segmentStoreResources: {requests: {cpu: $store_cpu, memory: $store_memory}, limits: {memory: $store_memory}}
@@ -126,6 +126,12 @@ constexpr std::string_view kStarterZookeeperClients = R"(  networkPolicyPeers:  
   # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: my-application}}
 )";
 
+constexpr std::string_view kStarterAmd64 =
+    R"(    # This image runs only on amd64 nodes. Remove both node selectors if you use one that is built for other nodes.
+    controllerPodTemplate: {spec: {nodeSelector: {kubernetes.io/arch: amd64}}}
+    segmentStorePodTemplate: {spec: {nodeSelector: {kubernetes.io/arch: amd64}}}
+)";
+
 constexpr std::string_view kStarterSecurity =
     R"(  # FILL IN: without authentication and TLS, every client can read and delete all streams. Create the Secrets as the manual's page
   # "Authentication and TLS" shows, then uncomment these lines.
@@ -156,7 +162,8 @@ constexpr SizeRow kSizeRows[] = {
     {"pravega_metrics", {"", "", "    metrics: {provider: prometheus}\n"}},
     {"journal", {"4Gi", "20Gi", "50Gi"}},
     {"ledgers", {"4Gi", "50Gi", "200Gi"}},
-    {"index", {"1Gi", "5Gi", "20Gi"}},
+    // A bookie creates up to 65,792 index directories and never deletes them. An ext4 volume of 1Gi has only 65,536 inodes.
+    {"index", {"2Gi", "5Gi", "20Gi"}},
     {"controllers", {"1", "2", "2"}},
     {"controller_cpu", {"100m", "250m", "500m"}},
     {"controller_memory", {"768Mi", "1Gi", "2Gi"}},
@@ -178,6 +185,7 @@ constexpr SizeRow kSizeRows[] = {
       "  nodes: 3   # The number of nodes that can run these pods.$sharing\n"
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n",
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n"}},
+    {"architecture", {"", kStarterAmd64, kStarterAmd64}},  // A laptop can emulate amd64.
     {"racks", {"", "", ""}},
     {"policies", {"", kStarterPolicies, kStarterPolicies}},
     {"pravega_clients", {"", kStarterPravegaClients, kStarterPravegaClients}},
