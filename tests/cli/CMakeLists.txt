@@ -12,6 +12,9 @@ pravegagen_pytest(conflicts cli graph/test_conflicts.py)
 # The pod for the admin CLI, and what applications need to connect.
 pravegagen_pytest(admin-pod cli graph/test_admin_pod.py)
 pravegagen_pytest(client-access cli graph/test_client_access.py)
+# The pods that are copies of a server's pod, and assumptions about Kubernetes, curl and the AWS SDK.
+pravegagen_pytest(copied-pods cli graph/test_copied_pods.py)
+pravegagen_pytest(other-systems cli graph/test_other_systems.py)
 # An independent checker examines every pair of features.
 pravegagen_pytest(combinations cli graph/test_combinations.py::test_pair)
 # Another spelling of a deployment changes no verdict.
