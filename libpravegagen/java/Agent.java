@@ -18,9 +18,10 @@ public final class Agent {
     public static void premain(String ignored) {
         String main = System.getProperty("sun.java.command", "").split(" ")[0];
         if (main.equals("io.pravega.controller.server.Main")) {
+            Patches.patchController();
             IdentityCheck.pass(ControllerCheck::new);
         } else if (main.equals("io.pravega.segmentstore.server.host.ServiceStarter")) {
-            StoragePatches.install();  // The identity check loads the classes that these patches change.
+            Patches.patchSegmentStore();  // The identity check loads the classes that these patches change.
             IdentityCheck.pass(SegmentStoreCheck::new);
             DirectMemoryWatch.start();
         }

@@ -1,4 +1,4 @@
-"""Runs the rendered agent's changes to a segment store without Kubernetes: the journal scan, Azure's blocks and the direct memory."""
+"""Runs the rendered agent's changes to Pravega without Kubernetes."""
 from __future__ import annotations
 
 import re
@@ -6,7 +6,7 @@ import statistics
 import tempfile
 
 import pytest
-from harness.agent_servers import STORAGE_TYPES, Cluster, finish
+from harness.agent_servers import CONTROLLER, STORAGE_TYPES, Cluster, finish
 
 JOURNAL = "_system/containers/_sysjournal"
 ONE_CONTAINER = {"pravegaservice.container.count": 1, "pravegaservice.cache.size.max": 64 << 20, "writer.flush.threshold.milliseconds": 50,
@@ -31,6 +31,12 @@ def test_start_does_not_depend_on_ledgers(servers, storage, profile):
     print(f"\n{storage} with {profile}: a start takes {new} ms, and {old} ms after 10,000 ledgers; lookups: {lookups}")
     assert len(lookups) == 8 and max(lookups) < 100, output
     assert "cannot patch" not in output and "one by one" not in output, output
+
+
+@pytest.mark.parametrize("profile", ["pravega", "pravega-0.10", "pravega-0.11", "pravega-0.12"])
+def test_controller_is_patched(servers, profile):
+    output = Cluster(servers, profile=profile).start(main=CONTROLLER)
+    assert "passed in" in output and "cannot patch" not in output
 
 
 @pytest.mark.parametrize("storage", ["S3", "EXTENDEDS3"])

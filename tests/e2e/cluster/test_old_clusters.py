@@ -122,6 +122,17 @@ def test_full_azure_blobs(site: Deployment) -> None:
     site.serves()
 
 
+@on(SIDE_BY_SIDE)
+def test_single_controller(site: Deployment) -> None:
+    """The only controller compacts the state of its reader group. It does so in one of 20 checks, and checks every 2 seconds."""
+    site.install()
+    run_steps(site, "application", "long-reader-names")
+    (controller,) = site.history.of("controller")
+    wait_until("the state is compacted", 600, lambda: "" if "Compacted state is written" in controller.log() else "not yet")
+    run_steps(site, "application", "transactions", "verify-transactions")
+    site.nothing_restarted()
+
+
 @on(Setup())
 def test_direct_memory(site: Deployment) -> None:
     """Overload restarts no segment store of the laptop file. One whose cache has taken all direct memory restarts."""

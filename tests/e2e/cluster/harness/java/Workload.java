@@ -280,6 +280,15 @@ public class Workload {
         write("checkpoints", 0, 700, 100, 5);
     }
 
+    /** Adds as much to the state of the controllers' own reader group as three idle hours would. */
+    static void longReaderNames() {
+        try (EventStreamClientFactory system = EventStreamClientFactory.withScope("_system", CONFIG)) {
+            for (int number = 0; number < 12; number++) {
+                system.createReader(number + "r".repeat(60_000), "commitStreamReaders", BYTES, ReaderConfig.builder().build()).close();
+            }
+        }
+    }
+
     static void eachOfMany(Consumer<String> task) {
         ExecutorService pool = Executors.newFixedThreadPool(16);
         CompletableFuture.allOf(IntStream.range(0, MANY_STREAMS).mapToObj(i -> CompletableFuture.runAsync(() -> task.accept("many-" + i), pool))
@@ -315,6 +324,7 @@ public class Workload {
             case "table": table(); break;
             case "deletion": deletion(); break;
             case "checkpoints": checkpoints(); break;
+            case "long-reader-names": longReaderNames(); break;
             case "many": many(); break;
             case "open-transaction": openTransaction(); break;
             case "commit-open-transaction": commitOpenTransaction(); break;

@@ -1,5 +1,6 @@
 package pravegagen;
 
+import io.pravega.client.stream.impl.ByteBufferSerializer;
 import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
 import io.pravega.storage.azure.AzureClient;
 import java.lang.invoke.MethodHandles;
@@ -14,29 +15,46 @@ import javassist.expr.ExprEditor;
 import javassist.expr.MethodCall;
 
 /**
- * Inserts one call into each of two classes of Pravega before they are loaded. Javassist is in every image, because the REST server needs it.
- *
- * A storage plugin cannot do the same: it could answer the lookups of a journal scan, but the scan would still take 11 steps for each ledger.
+ * Inserts one call into each of three classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
+ * REST servers need it.
  */
-final class StoragePatches {
+final class Patches {
     private static final String JOURNAL = "io.pravega.segmentstore.storage.chunklayer.SystemJournal";
     private static final String AZURE = "io.pravega.storage.azure.AzureChunkStorage";
+    private static final String READER = "io.pravega.client.stream.impl.ReaderGroupStateManager";
 
-    private StoragePatches() {}
+    interface Patch {
+        void apply(ClassPool pool) throws Exception;
+    }
+
+    private Patches() {}
+
+    static void patchSegmentStore() {
+        install(pool -> define(withEpochSkips(pool.get(JOURNAL)), ChunkStorage.class));
+        install(pool -> {
+            if (pool.find(AZURE) != null) define(withBlockLimits(pool.get(AZURE)), AzureClient.class);
+        });
+    }
+
+    static void patchController() {
+        install(pool -> define(withCompaction(pool.get(READER)), ByteBufferSerializer.class));
+    }
 
     /** A class of an unknown build of Pravega stays as it is. */
-    static void install() {
+    private static void install(Patch patch) {
         try {
             ClassPool pool = new ClassPool();
             pool.appendClassPath(new LoaderClassPath(ClassLoader.getSystemClassLoader()));
-            define(withEpochSkips(pool.get(JOURNAL)), ChunkStorage.class);
-            if (pool.find(AZURE) != null) define(withBlockLimits(pool.get(AZURE)), AzureClient.class);
+            patch.apply(pool);
         } catch (Exception | LinkageError error) {
-            System.out.println("storage: cannot patch this build of Pravega: " + error);
+            System.out.println("agent: cannot patch this build of Pravega: " + error);
         }
     }
 
-    /** The call precedes the condition of the loop over the epochs, `() -> epochToRecover.get() < epoch`. */
+    /**
+     * The call precedes the condition of the loop over the epochs, `() -> epochToRecover.get() < epoch`. A storage plugin could answer the
+     * loop's lookups, but the loop would still take 11 steps for each ledger.
+     */
     private static CtClass withEpochSkips(CtClass journal) throws CannotCompileException, NotFoundException {
         for (CtMethod method : journal.getDeclaredMethods()) {
             boolean isInScan = method.getName().startsWith("lambda$applySystemLogOperations$");
@@ -59,6 +77,13 @@ final class StoragePatches {
         });
         if (!storage.isModified()) throw new NotFoundException("the call of appendBlock");
         return storage;
+    }
+
+    /** A reader compacts its group's state when a timer of 3 seconds expires. The only reader of a group resets that timer every 2 seconds. */
+    private static CtClass withCompaction(CtClass reader) throws CannotCompileException, NotFoundException {
+        String readers = "((io.pravega.client.stream.impl.ReaderGroupState) sync.getState()).getOnlineReaders()";
+        reader.getDeclaredMethod("updateLagIfNeeded").insertAfter("if ($_ && " + readers + ".size() == 1) compactIfNeeded();");
+        return reader;
     }
 
     private static void define(CtClass patched, Class<?> inSamePackage) throws Exception {
