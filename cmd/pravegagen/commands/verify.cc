@@ -9,7 +9,7 @@
 #include "cli/request.h"
 #include "io/files.h"
 #include "io/inputs.h"
-#include "io/sha256.h"
+#include "text/sha256.h"
 
 namespace cli {
 
@@ -29,7 +29,7 @@ std::string name_of(const pravegagen::Object& object) {
 
 Digests digests_of(const pravegagen::Result& result) {
   Digests out;
-  for (const pravegagen::Object& object : result.objects()) out.emplace(name_of(object), sha256(object.text));
+  for (const pravegagen::Object& object : result.objects()) out.emplace(name_of(object), pvg::sha256(object.text));
   return out;
 }
 

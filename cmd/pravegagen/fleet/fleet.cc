@@ -20,8 +20,8 @@
 #include "fleet/overlay_server.h"
 #include "io/inputs.h"
 #include "io/platform.h"
-#include "io/sha256.h"
 #include "source_digest.h"
+#include "text/sha256.h"
 
 namespace cli {
 
@@ -242,7 +242,7 @@ class FleetRun {
   // All that the manifests depend on, but for what overlays hold. Names count without the fleet's folder, which may
   // stand elsewhere tomorrow.
   [[nodiscard]] std::string input_digest(const Request& request, const Inputs& inputs) const {
-    Sha256 hash;
+    pvg::Sha256 hash;
     hash.add_text(pravegagen::version());
     hash.add_text(kSourceDigest);  // Builds between two releases share one version string.
     hash.add_text(std::to_string(request.options.mode ? 1 + static_cast<int>(*request.options.mode) : 0) + " " +
@@ -306,7 +306,7 @@ class FleetRun {
     messages += problems;
     if (result.status() == pravegagen::Status::invalid_input) return keep_claims(index, State::invalid);
     if (!result.ok()) return fail(index, std::string(pravegagen::status_text(result.status())), messages);
-    record.output = sha256(result.output());
+    record.output = pvg::sha256(result.output());
     record.claims = recorded_claims(result);
     for (RecordedClaim& claim : record.claims) claim.place = below_folder(claim.place);
     const bool is_there = record.input == kOverlaid && folder.read(Stage::present) == record;

@@ -6,7 +6,7 @@
 #include <cerrno>
 #include <cstdio>
 
-#include "io/sha256.h"
+#include "text/sha256.h"
 
 namespace cli {
 
@@ -81,7 +81,7 @@ std::optional<Record> ProgramFolder::read(Stage stage) const {
   std::optional<Record> record = parse(text);
   std::string manifests;
   if (!record || read_file(path_ + std::string(names.manifests), kLargest, manifests)) return std::nullopt;
-  return sha256(manifests) == record->output ? record : std::nullopt;
+  return pvg::sha256(manifests) == record->output ? record : std::nullopt;
 }
 
 Failure ProgramFolder::prepare(const Record& record, std::string_view manifests) const {

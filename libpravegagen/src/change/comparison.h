@@ -71,6 +71,8 @@ class Comparison {
 void check_objects(Comparison& comparison);
 // Checks the custom resources that are renamed, moved or removed.
 void check_identities(Comparison& comparison);
+// Checks the objects that the servers read only at startup.
+void check_startup_inputs(Comparison& comparison);
 // Checks the number of servers, and how many of them restart at once.
 void check_replicas(Comparison& comparison);
 // Checks the configuration of a server. `is_in_place` is false if the new server starts with new volumes and replaces the old one.

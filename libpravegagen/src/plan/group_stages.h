@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "change/startup_inputs.h"
 #include "compare/object_difference.h"
 #include "health/live_state.h"
 #include "operations/stages.h"
@@ -39,6 +40,7 @@ struct Group {
 struct Restart {
   std::string reason = {};                               // The end of the stage title.
   std::vector<const ComparedObject*> certificates = {};  // The Certificates that the pods must load.
+  bool is_marked = false;                                // A stage before the restart annotates the workload.
 };
 
 // What a plan is made from and what has come of it so far.
@@ -54,7 +56,8 @@ struct RolloutState {
   std::map<const ComparedObject*, Change> changes = {};          // All changes, by their rendered object.
   std::multimap<std::string, const ComparedObject*> peers = {};  // Rendered and departing StatefulSets, by peer_key (gates.h).
   std::map<const ComparedObject*, Restart> restarts = {};        // By rendered workload.
-  std::multimap<const ComparedObject*, const ComparedObject*> certificate_users = {};  // The workloads that restart for a Certificate.
+  // The startup inputs that the plan changes, by rendered workload.
+  std::map<const ComparedObject*, std::vector<change::StartupInput>> new_inputs = {};
   std::vector<std::size_t> upgrades = {};  // The indexes of the stages that raise a version and have a rollback.
   std::optional<Upgrade> last_upgrade = {};
   std::set<const ComparedObject*> postponed_resizes = {};  // See ensemble_size.h.

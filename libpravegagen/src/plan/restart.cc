@@ -2,17 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <string>
 #include <utility>
 
 #include "compare/fixed_fields.h"
 #include "compare/workload_change.h"
+#include "operations/live_fields.h"
 #include "operations/steps.h"
 #include "plan/creation.h"
 #include "plan/dependencies.h"
 #include "plan/gates.h"
-#include "plan/references.h"
 #include "plan/workload_steps.h"
 #include "program/metadata.h"
 #include "resources/object_names.h"
@@ -22,6 +21,17 @@
 namespace pvg {
 
 namespace {
+
+using change::StartupInput;
+
+constexpr std::string_view kNewAddressNote =
+    "The advertised address of the segment stores changes. If the previous address stops working, clients and controllers cannot reach a "
+    "segment store until it has restarted.";
+
+std::string reason_for(const StartupInput& input) {
+  if (input.use == StartupInput::Use::address) return " so that they advertise their new addresses";
+  return (input.use == StartupInput::Use::identity ? " to use the new identity of " : " to load the changed ") + title_of(input.object);
+}
 
 // Returns "a, b or c".
 std::string restart_names() {
@@ -64,20 +74,25 @@ std::string_view governing_service(const ComparedObject& set) { return at(set.tr
 
 class RestartFinder {
  public:
-  RestartFinder(const RolloutInput& input, const RolloutState& state) : input_(input), state_(state) {
-    for (const ComparedObject& object : input.after) {
-      if (object.kind != "Certificate") continue;
-      certificates_.emplace(reference_key("Secret", object.namespace_, at(object.tree, "spec").text_at("secretName")), &object);
-    }
+  RestartFinder(const RolloutInput& input, const RolloutState& state) : input_(input), state_(state), inputs_(input.after) {
     for (const ComparedObject* object : state.gone) {
       if (object->kind == "Service" && at(object->tree, "spec").text_at("clusterIP") == "None") deleted_services_.push_back(object);
     }
+  }
+
+  // A difference that an operator tolerates is not among the changes.
+  [[nodiscard]] std::vector<StartupInput> new_inputs(const ComparedObject& workload) const {
+    std::vector<StartupInput> out = inputs_.changed(workload, state_.before);
+    std::erase_if(out, [&](const StartupInput& one) { return !state_.changes.contains(state_.after.find(one.object)); });
+    return out;
   }
 
   [[nodiscard]] std::optional<Restart> restart_of(const ComparedObject& workload) const {
     const ComparedObject* before = state_.before.find(workload);
     if (before != nullptr && replaces_all_pods(workload)) return std::nullopt;
     if (Restart restart = for_certificates(workload); before != nullptr && !restart.certificates.empty()) return restart;
+    if (const std::vector<StartupInput>& changed = state_.new_inputs.at(&workload); !changed.empty())
+      return Restart{reason_for(changed.front())};
     if (has_outdated_names(before, workload)) {
       return Restart{" so that they advertise their names under Service/" + std::string(governing_service(workload))};
     }
@@ -97,22 +112,12 @@ class RestartFinder {
     return what.pods || !what.new_claims.empty() || (what.recreate && workload.kind != "StatefulSet");
   }
 
-  // Every server reads its trusted CAs only at startup. Segment stores and bookies reload their own certificate.
   [[nodiscard]] Restart for_certificates(const ComparedObject& workload) const {
     Restart restart{" to load the new certificate"};
-    if (certificates_.empty()) return restart;
-    const Component component = workload.node->component;
     const bool is_interrupted = restart_annotation(workload, state_) == kRestartAwaitsCertificate;
-    for_each_reference(workload, [&](const std::string& key) {
-      const auto found = certificates_.find(key);
-      if (found == certificates_.end() || std::ranges::count(restart.certificates, found->second) > 0) return;
-      const auto change = state_.changes.find(found->second);
-      const bool keeps_own =
-          found->second->node->component == component && component != Component::segment_store && component != Component::bookie;
-      const bool is_outdated =
-          change != state_.changes.end() && (has_new_issuer(change->second) || (keeps_own && has_new_names(change->second)));
-      if (is_interrupted || is_outdated) restart.certificates.push_back(found->second);
-    });
+    for (const StartupInput& input : is_interrupted ? inputs_.of(workload) : state_.new_inputs.at(&workload)) {
+      if (input.use == StartupInput::Use::certificate) restart.certificates.push_back(state_.after.find(input.object));
+    }
     return restart;
   }
 
@@ -138,9 +143,68 @@ class RestartFinder {
 
   const RolloutInput& input_;
   const RolloutState& state_;
-  std::map<std::string, const ComparedObject*> certificates_;  // By the reference_key of their Secret.
-  std::vector<const ComparedObject*> deleted_services_;        // Only headless ones.
+  change::StartupInputs inputs_;
+  std::vector<const ComparedObject*> deleted_services_;  // Only headless ones.
 };
+
+bool writes_object(const Action& action, const ComparedObject& object) {
+  const auto is_object = [&](const Value& manifest) {
+    return manifest.text_at("kind") == object.kind && metadata_text(manifest, "name") == object.name;
+  };
+  const op::Manifests* manifests = action.manifests();
+  return manifests != nullptr && action.object.namespace_ == object.namespace_ && std::ranges::any_of(manifests->objects, is_object);
+}
+
+// Returns the stage that writes a startup input of the workload. If that is an object of a later component, the restart stage writes it
+// too.
+Stage* stage_for_input(const ComparedObject& object, const ComparedObject& workload, RolloutState& state) {
+  const auto writes = [&](const Action& action) { return writes_object(action, object); };
+  const auto restarts = [&](const Action& action) {
+    return action.is<op::Restart>() && object_key(named_object(action.object)) == object_key(workload);
+  };
+  for (Stage& stage : state.out.stages) {
+    if (std::ranges::any_of(stage.actions, writes)) return &stage;
+    const auto restart = std::ranges::find_if(stage.actions, restarts);
+    if (restart == stage.actions.end()) continue;
+    stage.actions.insert(restart, state.before.find(object) == nullptr ? steps::apply({&object}) : steps::change(object, object.tree));
+    return &stage;
+  }
+  return nullptr;
+}
+
+// After the write of an input, only the annotation shows that the pods still have its previous content.
+void prepare_new_inputs(const ComparedObject& workload, RolloutState& state) {
+  const auto found = state.restarts.find(&workload);
+  Stage* first = nullptr;
+  for (const StartupInput& input : state.new_inputs[&workload]) {
+    Stage* stage = stage_for_input(*state.after.find(input.object), workload, state);
+    if (stage == nullptr) continue;
+    if (input.use == StartupInput::Use::address) stage->disrupt(std::string(kNewAddressNote));
+    if (first == nullptr || stage < first) first = stage;
+  }
+  if (first == nullptr || found == state.restarts.end()) return;
+  Restart& restart = found->second;
+  restart.is_marked = true;
+  const auto is_mark = [](const Action& action) {
+    const auto* patch = std::get_if<op::Patch>(&action.operation);
+    return patch != nullptr && !annotation_text(patch->patch, kRestartAnnotation).empty();
+  };
+  first->actions.insert(std::ranges::find_if_not(first->actions, is_mark),
+                        steps::annotate("Record that " + title_of(workload) + " needs a restart", workload, kRestartAnnotation,
+                                        restart.certificates.empty() ? kRestartRequested : kRestartAwaitsCertificate));
+}
+
+// Adds the effects on clients. A referenced Secret can contain a new signing key without any difference.
+void note_restart_effects(const ComparedObject& workload, const RolloutState& state, Stage& stage) {
+  const std::vector<StartupInput>& inputs = state.new_inputs.at(&workload);
+  if (inputs.empty()) {
+    if (const std::string_view note = signing_key_note(workload, state.after, state.live); !note.empty()) stage.notes.emplace_back(note);
+    return;
+  }
+  const ClientEffect effect = client_effect(*state.before.find(workload), state.before, workload, state.after, state.live);
+  stage.risk = std::max(stage.risk, effect.risk);
+  if (!effect.note.empty()) stage.notes.push_back(effect.note);
+}
 
 }  // namespace
 
@@ -177,10 +241,8 @@ void find_restarts(const RolloutInput& input, RolloutState& state) {
   const RestartFinder finder(input, state);
   for (const ComparedObject& workload : input.after) {
     if (!is_workload(workload) || !row_of(workload.node->component).has_pods()) continue;
-    std::optional<Restart> restart = finder.restart_of(workload);
-    if (!restart) continue;
-    for (const ComparedObject* certificate : restart->certificates) state.certificate_users.emplace(certificate, &workload);
-    state.restarts.emplace(&workload, std::move(*restart));
+    state.new_inputs[&workload] = finder.new_inputs(workload);
+    if (std::optional<Restart> restart = finder.restart_of(workload)) state.restarts.emplace(&workload, std::move(*restart));
   }
 }
 
@@ -198,7 +260,7 @@ bool replaces_zookeeper_ca(const RolloutInput& input, const LiveState& live) {
                              [&](const ComparedObject& one) { return one.node->component == Component::zookeeper && has_new_ca(one); });
 }
 
-bool await_certificate(const Change& change, const RolloutState& state, Stage& stage) {
+bool await_certificate(const Change& change, const RolloutState& /*state*/, Stage& stage) {
   if (change.after->kind != "Certificate" || (!has_new_issuer(change) && !has_new_names(change))) return false;
   if (has_new_issuer(change)) {
     stage.disrupt(
@@ -206,13 +268,6 @@ bool await_certificate(const Change& change, const RolloutState& state, Stage& s
         "restarted.");
   } else if (!only_adds_names(change)) {
     stage.disrupt("The DNS names of the certificate change. Clients cannot connect by a removed name.");
-  }
-  auto position = stage.actions.begin();
-  for (auto [entry, end] = state.certificate_users.equal_range(change.after); entry != end; ++entry) {
-    const ComparedObject& user = *entry->second;
-    Action mark =
-        steps::annotate("Record that " + title_of(user) + " needs a restart", user, kRestartAnnotation, kRestartAwaitsCertificate);
-    position = stage.actions.insert(position, std::move(mark)) + 1;
   }
   stage.actions.push_back(wait_for_certificate(*change.after));
   return true;
@@ -227,7 +282,7 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
   stage.title = "Restart " + group_title(workload.node->component, *workload.node->origin);
   if (state.peers.count(peer_key(workload)) > 1) stage.title += " in " + title_of(workload);
   stage.title += restart.reason;
-  if (const std::string_view note = signing_key_note(workload, state.after, state.live); !note.empty()) stage.notes.emplace_back(note);
+  note_restart_effects(workload, state, stage);
   if (!restart.certificates.empty() && row_of(workload.node->component).is_server)
     stage.disrupt("Connections between the servers can fail until all of them have loaded the new certificate.");
   for (const ComparedObject* certificate : restart.certificates) {
@@ -247,8 +302,9 @@ void add_restart(const ComparedObject& workload, RolloutState& state) {
 void finish_restarts(const RolloutInput& input, RolloutState& state) {
   for (const ComparedObject& workload : input.after) {
     if (!is_workload(workload) || state.out.stages.empty()) continue;
+    prepare_new_inputs(workload, state);
     const auto restart = state.restarts.find(&workload);
-    const bool is_annotated = restart != state.restarts.end() && (workload.kind == "StatefulSet" || !restart->second.certificates.empty());
+    const bool is_annotated = restart != state.restarts.end() && (workload.kind == "StatefulSet" || restart->second.is_marked);
     if (!is_annotated && restart_annotation(workload, state).empty()) continue;
     state.out.stages.back().gates.push_back(
         steps::annotate("Record that the restart of " + title_of(workload) + " is complete", workload, kRestartAnnotation, Value()));

@@ -1,4 +1,5 @@
-// Restarts pods whose template does not change: on request (--restart), for a renamed headless Service, or for a reissued certificate.
+// Restarts pods whose template does not change: on request (--restart), for a renamed headless Service, or for a changed startup input
+// (change/startup_inputs.h).
 // An annotation on the workload records an unfinished restart, so that the next plan continues it. The pod template of a StatefulSet is
 // not touched, so no later apply causes another restart.
 #pragma once
@@ -17,7 +18,7 @@ namespace pvg {
 // Reports the values of --restart that cannot be carried out.
 void check_restart(const RolloutInput& input, Diagnostics& diagnostics);
 
-// Fills in state.restarts. It requires state.changes and the final state.gone.
+// Fills in state.restarts and state.new_inputs. It requires state.changes and the final state.gone.
 void find_restarts(const RolloutInput& input, RolloutState& state);
 
 // Whether the plan, or an interrupted one, gives ZooKeeper a certificate from another issuer.
@@ -29,7 +30,7 @@ bool await_certificate(const Change& change, const RolloutState& state, Stage& s
 // Adds the stage that restarts the workload, if it needs one.
 void add_restart(const ComparedObject& workload, RolloutState& state);
 
-// Removes the annotations at the end of the last stage.
+// Annotates each workload before its startup inputs change, and removes the annotations at the end of the last stage.
 void finish_restarts(const RolloutInput& input, RolloutState& state);
 
 }  // namespace pvg

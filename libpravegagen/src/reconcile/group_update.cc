@@ -19,6 +19,7 @@
 #include "reconcile/requests.h"
 #include "reconcile/resource_status.h"
 #include "reconcile/server_health.h"
+#include "reconcile/watched_inputs.h"
 #include "resources/spec_access.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -217,9 +218,14 @@ NextStep update_group(GroupPass& pass) {
   std::vector<ComparedObject> rendered = compared_objects(run.graph);
   Snapshot snapshot;
   pass.space.answers.read_for(rendered, snapshot);
-  Value::List requests;  // One entry for each member.
-  for (const GroupMember& member : pass.group) requests.push_back(requests_of(member.resource, pass.space.answers, snapshot));
   if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+  std::vector<WatchedInputs> watched = read_watched_inputs(pass.group, rendered, pass.space.answers, snapshot);
+  if (!snapshot.is_complete()) return incomplete_step(std::move(snapshot));
+  Value::List requests;  // One entry for each member.
+  for (std::size_t i = 0; i < pass.group.size(); ++i) {
+    requests.push_back(written_requests(pass.group[i].resource));
+    if (!watched[i].digests.empty()) requests.back().set(kWatchedInputsKey, watched[i].digests);
+  }
   pass.live = std::move(snapshot.objects);
   const std::string conflict = set_owners(rendered, pass.live);
   pass.own = own_objects(rendered, pass.live);
@@ -237,6 +243,8 @@ NextStep update_group(GroupPass& pass) {
     is_settled = is_settled && (has_record(pass.group[i]) ? recorded(resource, "input") == Value(pass.input_digest)
                                                           : is_running && annotation_values(pass.group, "mode").empty());
     if (has_record(pass.group[i]) && is_running) add_pending_requests(resource, requests[i], options.restart, options.replace);
+    if (!is_running) watched[i] = {};
+    options.restart.insert(options.restart.end(), watched[i].restart.begin(), watched[i].restart.end());
   }
   // A plan whose writes succeed reaches its next wait within moments, and it can be in the middle of recreating an object.
   const auto with_repairs = [&](NextStep step) {
@@ -251,6 +259,8 @@ NextStep update_group(GroupPass& pass) {
   if (std::string scaler = is_settled ? competing_autoscaler(rendered, pass.live) : ""; !scaler.empty())
     return with_repairs(blocked_step("Conflict", std::move(scaler)));
   if (std::optional<NextStep> out = is_settled ? std::nullopt : await_bookie_health(pass, rendered)) return with_repairs(std::move(*out));
+  if (std::string request = missing_input_approval(watched, annotation_values(pass.group, "approve")); !request.empty())
+    return with_repairs(blocked_step("ApprovalRequired", std::move(request)));
   const std::vector<Acknowledgments> acknowledgments = acknowledgments_of(pass, options.accepted);
   Value::List marks = mode_marks(rendered, pass.live, run.mode == Mode::operators);
   Value::List restarts = restart_marks(options.restart, rendered, pass.live);
@@ -286,7 +296,9 @@ NextStep update_group(GroupPass& pass) {
         out.events.push_back(event_about(member.resource, "Normal", "AcknowledgmentUsed", used_acknowledgment_text(one.key)));
     }
   }
-  if (!options.restart.empty() && out.state != State::blocked) return request_step(std::move(restarts), std::move(out));
+  // The plan can need another approval, which replaces the approval of a new input.
+  const bool is_approved = std::ranges::any_of(watched, [](const WatchedInputs& one) { return !one.risk.empty(); });
+  if (!options.restart.empty() && (out.state != State::blocked || is_approved)) return request_step(std::move(restarts), std::move(out));
   if (out.state != State::done) return with_repairs(std::move(out));
   out.progress = {};  // From here on, the status records what is complete.
   Snapshot permissions;

@@ -4,49 +4,18 @@
 #include <utility>
 
 #include "execution/writes.h"
-#include "model/checksum.h"
 #include "plan/restart.h"
 #include "program/metadata.h"
 #include "reconcile/resource_groups.h"
 #include "text/trim.h"
-#include "value/json_writer.h"
 
 namespace pvg::reconcile {
-
-namespace {
-
-// The servers read these Secrets only at startup. The UID prevents guessing a password from the digest. While a Secret is missing, a
-// restarted pod could not mount it, so the digest stays as it was.
-std::string secrets_digest(const Value& resource, Answers& answers, Snapshot& snapshot) {
-  const Value& authentication = at(resource, {"spec", "authentication"});
-  std::string text;
-  bool is_missing = false;
-  for (const std::string_view field : {"passwordAuthSecret", "controllerTokenSecret", "segmentStoreTokenSecret"}) {
-    if (authentication.text_at(field).empty() || !(at(authentication, "enabled") == Value(true))) continue;
-    const std::size_t count = snapshot.objects.size();
-    answers.read({"v1", "Secret", metadata_text(resource, "namespace"), authentication.text_at(field)}, snapshot);
-    is_missing = is_missing || snapshot.objects.size() == count;
-    if (snapshot.objects.size() == count) continue;
-    text += concat({metadata_text(snapshot.objects.back().tree, "uid"), compact_json(at(snapshot.objects.back().tree, "data"))});
-    snapshot.objects.pop_back();
-  }
-  if (is_missing) return std::string(recorded(resource, "handled").text_at("secrets"));
-  return text.empty() ? text : checksum(text);
-}
-
-}  // namespace
 
 Value written_requests(const Value& resource) {
   Value out = Value::map({{"restart", annotation(resource, "restart")},
                           {"replace", annotation(resource, "replace")},
                           {"triggerRollingRestart", at(resource, {"spec", "triggerRollingRestart"}) == Value(true) ? "true" : ""}});
   erase_if(out.members(), [](const Member& request) { return request.value.string().empty(); });
-  return out;
-}
-
-Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot) {
-  Value out = written_requests(resource);
-  if (std::string digest = secrets_digest(resource, answers, snapshot); !digest.empty()) out.set("secrets", std::move(digest));
   return out;
 }
 
@@ -58,8 +27,7 @@ void add_pending_requests(const Value& resource, const Value& requests, std::vec
   const auto words = [&](std::string_view key) { return comma_separated(split(pending(key), '@').front()); };
   for (std::string& pod : words("replace")) replace.push_back(std::move(pod));
   std::vector<std::string> named = words("restart");
-  const bool has_new_secrets = !pending("secrets").empty() && !handled.text_at("secrets").empty();
-  if (std::erase(named, "true") > 0 || has_new_secrets || !pending("triggerRollingRestart").empty()) {
+  if (std::erase(named, "true") > 0 || !pending("triggerRollingRestart").empty()) {
     for (const ComponentRow& row : kComponents) {
       if (row.is_server && row.owner_kind == resource.text_at("kind")) named.emplace_back(row.restart_name);
     }

@@ -5,16 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "reconcile/answers.h"
+#include "compare/object_difference.h"
 #include "value/value.h"
 
 namespace pvg::reconcile {
 
 // Returns the requests in the annotations and the spec of a resource.
 [[nodiscard]] Value written_requests(const Value& resource);
-
-// Returns the current value of each request of a resource. It reads the authentication Secrets, but does not keep them in the snapshot.
-[[nodiscard]] Value requests_of(const Value& resource, Answers& answers, Snapshot& snapshot);
 
 // Adds the values of the options `restart` and `replace` for the requests that differ from the recorded ones.
 void add_pending_requests(const Value& resource, const Value& requests, std::vector<std::string>& restart,

@@ -1,10 +1,10 @@
-#include "io/sha256.h"
+#include "text/sha256.h"
 
 #include <algorithm>
 #include <bit>
 #include <cstring>
 
-namespace cli {
+namespace pvg {
 
 namespace {
 
@@ -90,4 +90,4 @@ std::string sha256(std::string_view bytes) {
   return hash.digest();
 }
 
-}  // namespace cli
+}  // namespace pvg

@@ -1,4 +1,4 @@
-// SHA-256 (FIPS 180-4), by which files are told apart from what they were made of.
+// SHA-256 (FIPS 180-4), for the digests of files and of Secrets.
 #pragma once
 
 #include <array>
@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace cli {
+namespace pvg {
 
 class Sha256 {
  public:
@@ -27,4 +27,4 @@ class Sha256 {
 
 [[nodiscard]] std::string sha256(std::string_view bytes);
 
-}  // namespace cli
+}  // namespace pvg
