@@ -178,7 +178,7 @@ class OperatorTest(OperatorCase):
         for prefix, change in (("bk", lambda: self.annotate(BK, "restart", "true")), ("bk", lambda: self.annotate(BK, "restart", "true@2")),
                                ("pravega-pravega-controller", lambda: self.annotate(PV, "restart", "controller")),
                                ("zk", lambda: self.cluster.patch(*ZK, {"spec": {"triggerRollingRestart": True}})),
-                               ("pravega", lambda: self.cluster.patch("Secret", "users", {"data": {"a": "Yg=="}}))):
+                               ("pravega-pravega-controller", lambda: self.cluster.patch("Secret", "users", {"data": {"a": "Yg=="}}))):
             self.assertEqual(self.restarted_pods(change), [name for name in pods if name.startswith(prefix)])
             self.assertEqual(self.restarted_pods(self.progress.clear), [])
             self.assert_ready()

@@ -3,16 +3,36 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 import time
 
 import pytest
 from harness import faults, storage_servers
 from harness.bookies import TOLERATIONS, VOLUMES, await_new_bookies
+from harness.capture import capture
+from harness.certificates import secret
 from harness.cluster import JAVA
 from harness.deployment import Deployment
 from harness.outcomes import report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, CONTROLLER, FIRST_BOOKIE, FIRST_STORE, LEDGERS, PRAVEGA_BOOKIES, PV, TWO_COPIES, ZK, ZOOKEEPER, containers
+from harness.settings import (
+    BK,
+    BOOKIE,
+    CONTROLLER,
+    FIRST_BOOKIE,
+    FIRST_STORE,
+    LEDGERS,
+    PRAVEGA_BOOKIES,
+    PV,
+    SHARED_STORAGE,
+    STORAGE,
+    STORE,
+    STORES,
+    TWO_COPIES,
+    ZK,
+    ZOOKEEPER,
+    containers,
+)
 from harness.stack import Stack
 from harness.with_operator import (
     BK_KIND,
@@ -43,6 +63,7 @@ def install_operated(site: Deployment) -> None:
     install_by_operator(site)
 
 
+HOST_NAME = "external-dns.alpha.kubernetes.io/hostname"
 SIDE_BY_SIDE = Setup(at_once=3, prepare=install_operator, memory_gib=16)
 OPERATED = Setup(1, install_operated, within=SIDE_BY_SIDE)
 
@@ -169,6 +190,68 @@ def test_operator_lifecycle(site: Deployment) -> None:
     with timed("Pravega and BookKeeper are deleted with their data"):
         delete_with_data(site)
     install_by_operator(site)
+
+
+def s3_requests(site: Deployment, port: int, key: str) -> int:
+    """Counts the requests that are signed with this access key while a client writes and reads."""
+    with capture(site.cluster, port, f"Credential={key}/", lambda: {storage_servers.OUTSIDE}) as traffic:
+        site.serves()
+        time.sleep(45)  # A segment store flushes after 30 seconds.
+    require(traffic["bytes"] > 0, "no segment store has used the bucket")
+    return traffic["text"]
+
+
+@on(Setup(within=SIDE_BY_SIDE))
+def test_operator_storage_key(site: Deployment) -> None:
+    """A new key in the Secret reaches the segment stores while a client writes, and no other server restarts."""
+    def rotate() -> None:
+        site.apply(secret("s3", {"ACCESS_KEY_ID": "rotated", "SECRET_KEY": "c"}))
+        wait_until("the segment stores are replaced", 600, lambda: " ".join(stores & site.uids("pods")))
+        wait_ready(site)
+
+    endpoint = storage_servers.start_s3(site)
+    port = int(endpoint.rpartition(":")[2])
+    site.settings = {**containers(2), STORES: 2,
+                     STORAGE: {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3", "endpoint": endpoint}}}
+    install_by_operator(site)
+    stores = site.uids("pods", STORE)
+    others = site.uids("pods") - stores
+    with timed("the key is rotated while a client writes"):
+        site.survives(rotate)
+    require(site.uids("pods") - site.uids("pods", STORE) == others, "another server was replaced")
+    require(s3_requests(site, port, "rotated") > 0, "no request has the new key")
+    require(s3_requests(site, port, "a") == 0, "a request still has the old key")
+
+
+def require_domain(site: Deployment, domain: str) -> None:
+    """Clients and controllers get the addresses that the segment stores have registered."""
+    hosts = site.zookeeper_cli(f"{ZOOKEEPER}-0", "ls", "/pravega/pravega/cluster/hosts").splitlines()
+    names = {name for line in hosts for name in re.findall(rf"{STORE}-\d[\w.]+", line)}
+    require(names == {f"{STORE}-{ordinal}.{domain}" for ordinal in (0, 1)}, f"the segment stores advertise {hosts[-3:]}")
+
+
+@on(Setup(within=SIDE_BY_SIDE))
+def test_new_domain(site: Deployment) -> None:
+    """While a client writes, an interrupted `apply` and then the operator each move the segment stores to a new domain."""
+    def interrupted_apply() -> None:
+        site.kill_apply("Restart the pods")
+        require(site.get("service", FIRST_STORE)["metadata"]["annotations"][HOST_NAME].endswith("second.example.com."), "apply was killed too early")
+        site.run_apply()
+
+    domain = f"{PV}.externalAccess.domainName"
+    site.install({**containers(2), **SHARED_STORAGE, STORES: 2, f"{PV}.externalAccess.enabled": True, domain: "first.example.com"})
+    require_domain(site, "first.example.com")
+    others = site.uids("pods") - site.uids("pods", STORE)
+    site.settings[domain] = "second.example.com"
+    with timed("apply changes the domain while a client writes"):
+        site.survives(interrupted_apply)
+    require_domain(site, "second.example.com")
+    apply_resources(site, site.output("convert"))
+    wait_ready(site)
+    with timed("the operator changes the domain while a client writes"):
+        site.survives(lambda: patch_specs(site, {f"{PV_KIND}/pravega": {"externalAccess": {"domainName": "third.example.com"}}}))
+    require_domain(site, "third.example.com")
+    require(site.uids("pods") - site.uids("pods", STORE) == others, "another server was replaced")
 
 
 @pytest.mark.parametrize("mode", ["hardened", "operator"])
