@@ -17,12 +17,13 @@ class Library(subprocess.Popen):
     def __init__(self, driver):
         super().__init__([driver], stdin=subprocess.PIPE, stdout=subprocess.PIPE, pipesize=1 << 20)
 
-    def call(self, action, inputs, live, **options):
+    def call(self, action, inputs, live, old=(), **options):
         texts = {"inputs": {f"input-{i}": text.encode() for i, text in enumerate(inputs)},
+                 "old": {f"old-{i}": text.encode() for i, text in enumerate(old)},
                  "live": {name: text.encode() for name, text in live.items()}}
         head = {field: [{"name": name, "size": len(text)} for name, text in named.items()] for field, named in texts.items() if named}
         request = b"".join([json.dumps({"action": action, "options": options, **head}).encode(), b"\n", *texts["inputs"].values(),
-                            *texts["live"].values()])
+                            *texts["old"].values(), *texts["live"].values()])
         self.stdin.write(b"%d\n%s" % (len(request), request))
         self.stdin.flush()
         line, _, output = self.stdout.read(int(self.stdout.readline())).partition(b"\n")
