@@ -1,6 +1,7 @@
 #include "reconcile/watched_inputs.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "change/startup_inputs.h"
@@ -16,36 +17,30 @@ namespace pvg::reconcile {
 namespace {
 
 constexpr std::string_view kAbsentInput = "absent";
+constexpr std::string_view kSigningKeyRisk =
+    "The token signing key has changed, or it is in another Secret. A new key is disruptive: reads and writes fail until all segment "
+    "stores "
+    "and controllers have restarted, and applications must restart afterward";
+constexpr std::string_view kStorePasswordRisk =
+    "The key store password has changed, so a restarted server cannot open the existing key stores. Restore the password, or make "
+    "cert-manager issue all certificates again before the restart";
 
 // The UID of the object is a random salt that the status does not show, so a reader of the status cannot test a guess of the content.
+// An identity is not secret, so a recreated ServiceAccount keeps its digest.
 std::string salted_digest(const ComparedObject& object, std::string_view content) {
   constexpr std::size_t kLength = 16;
-  const std::string digest = sha256(concat({metadata_text(object.tree, "uid"), content}));
+  const std::string_view salt = object.kind == "ServiceAccount" ? "" : metadata_text(object.tree, "uid");
+  const std::string digest = sha256(concat({salt, content}));
   return digest.substr(digest.size() - kLength);
 }
 
-// A second word covers only the signing key, if the input contains one.
-std::string input_digest(const change::StartupInput& input, const ComparedObject& object) {
-  const Value content = input.content_in(object.tree);
-  if (input.use == change::StartupInput::Use::identity) return checksum(compact_json(content));
-  const std::string keys = change::signing_keys(input, content);
-  return salted_digest(object, compact_json(content)) + (keys.empty() ? "" : " " + salted_digest(object, "signing key " + keys));
-}
-
-std::string_view signing_key_digest(std::string_view digest) { return digest.substr(std::min(digest.find(' '), digest.size())); }
-
-// Returns an empty text if a rolling restart applies the change without an outage.
-std::string risk_of_change(const change::StartupInput& input, std::string_view was, std::string_view is) {
-  if (input.use == change::StartupInput::Use::key_store_password) {
-    return concat({"The key store password in ", title_of(input.object),
-                   " has changed, so a restarted server cannot open the existing key stores. Restore the password, or make cert-manager "
-                   "issue all certificates again before the restart"});
-  }
-  if (signing_key_digest(was) == signing_key_digest(is)) return {};
-  return concat({"The token signing key in ", title_of(input.object),
-                 " has changed. The restart is disruptive: reads and writes fail until all segment stores and controllers have restarted, "
-                 "and applications must restart afterward"});
-}
+// The digests of one input. `now` is empty for an input that a plan compares itself.
+struct InputReading {
+  change::StartupInput input;
+  std::string name;
+  std::string now = {};
+  std::string signing_key = {};
+};
 
 class InputWatcher {
  public:
@@ -56,50 +51,63 @@ class InputWatcher {
   void add(const ComparedObject& workload, const Value& resource, WatchedInputs& out) {
     const Value& handled = at(recorded(resource, "handled"), kWatchedInputsKey);
     const ComponentRow& row = row_of(workload.node->component);
-    std::vector<Entry> entries;
-    bool can_start = true;
+    std::vector<InputReading> readings;
+    std::string key;
     for (change::StartupInput& input : inputs_.of(workload)) {
-      const ComparedObject* generated = rendered_.find(input.object);
-      if (generated != nullptr && generated->node->role != Role::variables) continue;
-      std::string name = concat({row.key, " ", title_of(input.object), input.keys.empty() ? "" : " ", join(input.keys, ",")});
-      std::string_view was = handled.text_at(name);
-      std::string is = read_digest(input);
-      // The reference to a signing key is optional because it has two formats, but no server starts without the key.
-      if (was == kAbsentInput && !signing_key_digest(is).empty()) was = {};
-      if (is == kAbsentInput && (!input.is_optional || !signing_key_digest(was).empty())) {
-        can_start = can_start && title_of(input.object) == "ServiceAccount/default";  // Kubernetes creates that ServiceAccount.
-        is = was;
-      }
-      entries.push_back({std::move(input), std::move(name), was, std::move(is)});
+      readings.push_back(read(row, std::move(input)));
+      key += readings.back().signing_key;
     }
-    for (const Entry& entry : entries) {
-      // While a required object is missing, a restarted pod could not start, so the restart waits for it.
-      const bool is_changed = can_start && !entry.was.empty() && entry.was != entry.is;
-      const std::string_view digest = is_changed || entry.was.empty() ? entry.is : entry.was;
-      if (!digest.empty()) out.digests.set(entry.name, digest);
-      if (is_changed) request_restart(entry, concat({row.restart_name, "/", metadata_text(resource, "name")}), out);
+    const std::string key_name = concat({row.key, " signing key"});
+    const std::string_view old_key = handled.text_at(key_name);
+    // The references to a signing key are optional because it has two formats, but no server starts without the key.
+    const bool has_lost_key = key.empty() && !old_key.empty();
+    const bool has_first_key = !key.empty() && old_key.empty();
+    const bool can_start = std::ranges::none_of(
+        readings, [&](const InputReading& one) { return one.now == kAbsentInput && (has_lost_key || !one.input.is_optional); });
+    // While a required object is missing, a restarted pod could not start, so the record keeps its digests and the restart waits.
+    const auto record = [&](const std::string& name, std::string_view was, std::string_view now, std::string_view risk) {
+      const std::string_view digest = can_start ? now : was;
+      if (!digest.empty()) out.digests.set(name, digest);
+      const bool is_changed = !was.empty() && !digest.empty() && was != digest;
+      if (is_changed && !risk.empty()) {
+        out.risk = risk;
+        out.risky_change += concat({name, was, now});
+      }
+      return is_changed;
+    };
+    record(key_name, old_key, key, kSigningKeyRisk);
+    const std::string restart = concat({row.restart_name, "/", metadata_text(resource, "name")});
+    for (const InputReading& one : readings) {
+      const std::string_view was = handled.text_at(one.name);
+      const bool is_password = one.input.use == change::StartupInput::Use::key_store_password;
+      const bool is_changed = record(one.name, was, one.now, is_password ? kStorePasswordRisk : "");
+      if (is_changed && !(has_first_key && was == kAbsentInput) && std::ranges::count(out.restart, restart) == 0)
+        out.restart.push_back(restart);
     }
   }
 
  private:
-  struct Entry {
-    change::StartupInput input;
-    std::string name;
-    std::string_view was;
-    std::string is;
-  };
-
-  static void request_restart(const Entry& entry, std::string value, WatchedInputs& out) {
-    if (std::ranges::count(out.restart, value) == 0) out.restart.push_back(std::move(value));
-    std::string risk = risk_of_change(entry.input, entry.was, entry.is);
-    if (risk.empty()) return;
-    out.risk = std::move(risk);
-    out.risky_change += concat({entry.name, entry.was, entry.is});
+  InputReading read(const ComponentRow& row, change::StartupInput input) {
+    std::string name = concat({row.key, " ", title_of(input.object), input.keys.empty() ? "" : " ", join(input.keys, ",")});
+    InputReading out{std::move(input), std::move(name)};
+    const ComparedObject* generated = rendered_.find(out.input.object);
+    if (generated != nullptr && generated->node->role == Role::variables) generated = nullptr;  // The user owns that ConfigMap.
+    if (generated != nullptr && generated->kind != "Secret") return out;
+    const std::optional<ComparedObject> live = find(out.input.object);
+    if (!live) {
+      // Kubernetes creates the default ServiceAccount soon.
+      if (generated == nullptr && title_of(out.input.object) != "ServiceAccount/default") out.now = kAbsentInput;
+      return out;
+    }
+    const Value content = out.input.content_in(generated == nullptr ? live->tree : generated->tree);
+    const std::string keys = row.owner_kind == "PravegaCluster" ? change::signing_keys(out.input, content) : "";
+    if (!keys.empty()) out.signing_key = salted_digest(*live, "signing key " + keys);
+    if (generated == nullptr) out.now = salted_digest(*live, compact_json(content));
+    return out;
   }
 
-  std::string read_digest(const change::StartupInput& input) {
-    const ComparedObject& name = input.object;
-    if (const ComparedObject* known = live_.find(name)) return input_digest(input, *known);
+  std::optional<ComparedObject> find(const ComparedObject& name) {
+    if (const ComparedObject* known = live_.find(name)) return *known;
     Snapshot one;
     // The request for an invalid name can fail, which would stop the group.
     if (!dns_subdomain_problem(name.name)) answers_.read({name.api_version, name.kind, name.namespace_, name.name}, one);
@@ -110,7 +118,7 @@ class InputWatcher {
       snapshot_.failure = std::move(one.failure);
       snapshot_.is_forbidden = one.is_forbidden;
     }
-    return one.objects.empty() ? std::string(kAbsentInput) : input_digest(input, one.objects.front());
+    return one.objects.empty() ? std::nullopt : std::optional(std::move(one.objects.front()));
   }
 
   change::StartupInputs inputs_;

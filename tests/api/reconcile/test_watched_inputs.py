@@ -90,6 +90,27 @@ class TestWatchedInputs(OperatorCase):
             self.expect_restart(*PV, {"metadata": {"annotations": {"pravegagen.io/approve": self.approval("signing key")}}}, STORES, CONTROLLERS)
             self.assert_ready()
 
+    def test_signing_key_in_the_spec_needs_approval(self) -> None:
+        def inline(key: str) -> dict[str, Any]:
+            return {"options": {f"controller.security.auth.{SIGNING_KEY}": key, "autoScale.security.auth.token.signingKey.basis": key}}
+
+        def approve(spec: dict[str, Any]) -> None:
+            self.expect_restart(*PV, {"spec": spec})
+            self.expect_restart(*PV, {"metadata": {"annotations": {"pravegagen.io/approve": self.approval("signing key")}}}, STORES, CONTROLLERS)
+            self.assert_ready()
+
+        for name in ("users", "servers"):
+            self.store("Secret", name, data=encoded(SECRETS[name]))
+        self.install(resource(ZK), resource(BK), resource(PV, authentication={"enabled": True, "passwordAuthSecret": "users"}, pravega=inline("first")))
+        approve({"pravega": inline("second")})
+        approve({"pravega": {"options": None}, "authentication": AUTHENTICATION})
+
+    def test_late_signing_key_restarts_nothing(self) -> None:
+        self.store("Secret", "users", data=encoded(SECRETS["users"]))
+        self.install(resource(ZK), resource(BK), resource(PV, authentication=AUTHENTICATION))
+        self.assertEqual(self.restarted_pods(lambda: self.store("Secret", "servers", data=encoded(SECRETS["servers"]))), [])
+        self.assert_ready()
+
     def test_key_store_password_needs_approval(self) -> None:
         self.store("Secret", "key-stores", data=encoded({"password": "first"}))
         manager = {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "key-stores", "key": "password"}}

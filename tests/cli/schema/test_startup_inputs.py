@@ -10,7 +10,22 @@ from typing import Any
 
 import pytest
 from cluster.library import InvalidError
-from field_walk import API_VERSIONS, BASES, BK, CONFIG, PK, PRAVEGA, STORAGE, Documents, deployment, fields, samples, value_at, with_parents, with_setting
+from field_walk import (
+    API_VERSIONS,
+    BASES,
+    BK,
+    CONFIG,
+    PK,
+    PRAVEGA,
+    STORAGE,
+    Documents,
+    deployment,
+    fields,
+    samples,
+    value_at,
+    with_parents,
+    with_setting,
+)
 from sampling import share
 from startup_oracle import BALANCER, HOST_NAME, IDENTITY, Objects, breaks_key_stores, stale_workloads
 
