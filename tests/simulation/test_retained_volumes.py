@@ -384,7 +384,7 @@ class ReconcileTest(NextTest):
 
     def test_upgrade_that_never_started_is_forgotten(self) -> None:
         self.install(ZOOKEEPER)
-        self.assertEqual(self.driver.run(self.prepare({ZK: {"image": {"tag": "0.2.99-missing"}}})).state, "blocked")
+        self.assertEqual(self.driver.run(self.prepare({ZK: {"image": {"repository": "zookeeper", "tag": "3.9.99-missing"}}})).state, "blocked")
         self.assertEqual(self.driver.tear_down(self.world, False).state, "done")
         self.assertEqual(self.plan({})["findings"], [])
 

@@ -68,6 +68,18 @@ class ServerReports {
     }
   }
 
+  // Any container can fail to execute, including an init container and that of a Job. kubectl skips those that have not started.
+  void add_last_lines(const nlohmann::json& findings) {
+    constexpr std::string_view kPod = "Pod/";
+    std::set<std::string> pods;
+    for (const nlohmann::json& finding : findings) {
+      const std::string object = finding.value("object", "");
+      const bool has_failed = finding.at("reason") == "CrashLoopBackOff" || finding.at("reason") == "Error";
+      if (has_failed && object.starts_with(kPod) && pods.size() < kMostPods) pods.insert(object.substr(kPod.size()));
+    }
+    for (const std::string& pod : pods) read(pod, "lastLines", {"logs", pod, "--all-containers", "--ignore-errors", "--tail=1"});
+  }
+
   // The log of a segment store also explains why its pod is not ready.
   [[nodiscard]] std::vector<std::string> queried_pods(pvg::Component component, const std::string& controllers) const {
     std::vector<std::string> out;
@@ -166,6 +178,7 @@ std::vector<std::string> server_documents(const Connection& connection, const nl
     }
     reports.add_certificates("pravega-controller", {}, controllers);
   }
+  reports.add_last_lines(cluster.at("findings"));
   std::vector<std::string> out;
   for (const pvg::Value& document : health_documents(name, health)) out.push_back(compact_json(document));
   for (const auto& [pod, report] : reports.by_pod()) out.push_back(report.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));

@@ -77,7 +77,7 @@ class GroupPlanner {
     has_repair_ = needs_early_repair(group, state_.live);
     if (!has_repair_) store_new_size(group, first);
     bool is_reissued = false;
-    for (const Change& change : group.supports) is_reissued = await_certificate(change, state_, first) || is_reissued;
+    for (const Change& change : group.supports) is_reissued = await_certificate(change, first) || is_reissued;
     if (group.workloads.empty()) {
       if (first.actions.empty()) return;
       first.title = is_reissued ? "Reissue the certificate of " + group_title(group.component, *group.origin) : supports_title(group);

@@ -260,7 +260,7 @@ bool replaces_zookeeper_ca(const RolloutInput& input, const LiveState& live) {
                              [&](const ComparedObject& one) { return one.node->component == Component::zookeeper && has_new_ca(one); });
 }
 
-bool await_certificate(const Change& change, const RolloutState& /*state*/, Stage& stage) {
+bool await_certificate(const Change& change, Stage& stage) {
   if (change.after->kind != "Certificate" || (!has_new_issuer(change) && !has_new_names(change))) return false;
   if (has_new_issuer(change)) {
     stage.disrupt(

@@ -25,7 +25,7 @@ void find_restarts(const RolloutInput& input, RolloutState& state);
 [[nodiscard]] bool replaces_zookeeper_ca(const RolloutInput& input, const LiveState& live);
 
 // If the change makes cert-manager issue a certificate with another CA or other names, adds the wait for it and returns true.
-bool await_certificate(const Change& change, const RolloutState& state, Stage& stage);
+bool await_certificate(const Change& change, Stage& stage);
 
 // Adds the stage that restarts the workload, if it needs one.
 void add_restart(const ComparedObject& workload, RolloutState& state);

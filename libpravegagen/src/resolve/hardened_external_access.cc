@@ -3,6 +3,7 @@
 #include <string>
 
 #include "model/placement.h"
+#include "program/address.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/operator_pravega.h"
 #include "resolve/pod_parts.h"
@@ -37,7 +38,7 @@ std::string traffic_policy(const PravegaSpec& pravega) {
 void configure_load_balancer(const ExternalAccess& access, ExternalServiceModel& service) {
   if (service.type != "LoadBalancer") return;
   service.load_balancer_class = value_or_empty(access.load_balancer_class);
-  service.source_ranges = value_or_empty(access.load_balancer_source_ranges);
+  for (const std::string& range : value_or_empty(access.load_balancer_source_ranges)) service.source_ranges.push_back(normal_cidr(range));
 }
 
 // A segment store looks up its address only when it starts, so the settings that change the address must be in the pod template.

@@ -170,6 +170,10 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
   }
   if (report.find("state") != nullptr) observe_state(report.text_at("state"), report.text_at("detail"), pod);
   pod.is_leader = pod.is_leader || at(report, "leader") == Value(true);
+  for (const std::string_view key : {"lastLines", "log"}) {
+    std::optional<Trouble> cause = pod.pod && pod.pod->is_ready ? std::nullopt : wrong_architecture(report.text_at(key));
+    if (cause) return add_cause(std::move(*cause), pod);
+  }
   observe_disk_usage(report.text_at("diskUsage"), pod);
   if (std::optional<Trouble> expiry = certificate_trouble(report.text_at("certificates"))) {
     // Other findings remain valid before the expiry.

@@ -18,6 +18,8 @@ def stack(apache=False, zones=False, mode="hardened"):
     """Returns the documents of a deployment, by kind."""
     bookies = {"replicas": 6, "version": "0.13.0"}
     zookeeper = {"replicas": 5}
+    if mode == "hardened":
+        zookeeper["image"] = {"repository": "pravega/zookeeper", "tag": "0.2.15"}
     if apache:
         bookies |= {"version": "4.17.3", "image": {"imageSpec": {"repository": "apache/bookkeeper", "pullPolicy": "IfNotPresent"}}}
         zookeeper["image"] = {"repository": "zookeeper", "tag": "3.9.3"}
