@@ -479,6 +479,8 @@ export interface Action {
   object?: Reference;
   /** For scale, the desired number of replicas. For wait, the number of pods to wait for; with noneMissing, 0 means the current replica count. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet. */
   replicas?: number;
+  /** For deleteBrokenPods. If true, also delete the outdated pods that are ready, without waiting for any replacement. */
+  includesReady?: boolean;
   /** For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order. */
   first?: number;
   /** For apply and change, the field manager to use. It is set only for the objects of a Helm release. */

@@ -400,6 +400,7 @@ class Action(Record):
     operation: Literal["apply", "change", "delete", "orphan", "scale", "patch", "label", "exec", "replacePods", "deleteBrokenPods", "restart", "wait", "skipIfGone"]  #: The effect of the command, for programs that use the Kubernetes API instead of a shell. Every operation is idempotent. Start the next action only after the cluster has reached the state that this operation describes.
     object: Optional[Reference]  #: The target of the operation. Not set for apply, where the manifests identify the objects.
     replicas: Optional[int]  #: For scale, the desired number of replicas. For wait, the number of pods to wait for; with noneMissing, 0 means the current replica count. For replacePods and deleteBrokenPods, the number of pods in the StatefulSet.
+    includesReady: Optional[bool]  #: For deleteBrokenPods. If true, also delete the outdated pods that are ready, without waiting for any replacement.
     first: Optional[int]  #: For replacePods, the ordinal of the first pod to replace. If it is 0, continue in ascending order; otherwise, in descending order.
     fieldManager: Optional[str]  #: For apply and change, the field manager to use. It is set only for the objects of a Helm release.
     wait: Optional[bool]  #: For delete. If false, do not wait until the object is deleted.

@@ -8,8 +8,8 @@ items:
     namespace: streams
   spec:
     image:
-      repository: pravega/zookeeper
-      tag: 0.2.15
+      repository: zookeeper
+      tag: 3.9.6
       pullPolicy: IfNotPresent
     labels: {}
     replicas: 3

@@ -70,7 +70,7 @@ data:
         while true; do
             reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo connected && echo srvr >&3 && cat <&3' "$CLIENT_HOST" "$CLIENT_PORT" 2>/dev/null) || true
             if [[ $reply == *'Mode: '* ]]; then
-                getent() { :; }
+                getent() { :; } && nslookup() { :; }
                 return
             fi
             if ((id == 1)) || [[ $reply && $id -le $quorum ]]; then break; fi

@@ -62,30 +62,6 @@ data:
             done
         fi
     fi
-    prepare_new_member() {
-        local host id reply i quorum=$((CLUSTER_SIZE / 2 + 1))
-        host=$(hostname -s)
-        id=$((${host##*-} + 1))
-        if grep -qsx "$id" /data/myid && [[ -f /data/conf/zoo.cfg && -f /data/zoo.cfg.dynamic ]]; then return; fi
-        while true; do
-            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo connected && echo srvr >&3 && cat <&3' "$CLIENT_HOST" "$CLIENT_PORT" 2>/dev/null) || true
-            if [[ $reply == *'Mode: '* ]]; then
-                getent() { :; }
-                return
-            fi
-            if ((id == 1)) || [[ $reply && $id -le $quorum ]]; then break; fi
-            echo "Waiting for the ensemble at $CLIENT_HOST"
-            sleep 2
-        done
-        rm -rf /data/conf /data/zoo.cfg.dynamic*
-        for ((i = 1; i <= CLUSTER_SIZE; i++)); do
-            echo "server.$i=$CLUSTER_NAME-$((i - 1)).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant;$CLIENT_PORT"
-        done >/data/zoo.cfg.dynamic
-        echo "$id" >/data/myid
-        mkdir /data/conf
-        cp /conf/zoo.cfg /data/conf
-    }
-    if [[ $0 == *zookeeperStart.sh ]]; then prepare_new_member; fi
   log4j-quiet.properties: |
     log4j.rootLogger=ERROR, CONSOLE
     log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
@@ -100,12 +76,27 @@ data:
     log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}
     log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
+  logback.xml: |
+    <configuration>
+      <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern>
+        </encoder>
+      </appender>
+      <root level="${zookeeper.console.threshold:-INFO}">
+        <appender-ref ref="CONSOLE"/>
+      </root>
+    </configuration>
   pre-stop.sh: |
     #!/usr/bin/env bash
 
     zu() {
-        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
-            -jar /opt/libs/zu.jar "$@"
+        case $1 in
+        remove) set -- reconfig -remove "$3" ;;
+        sync) set -- get "$3" ;;
+        esac
+        timeout 15 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" "$@" | sed -n 's/^CLUSTER_SIZE=//p'
+        return "${PIPESTATUS[0]}"
     }
 
     leave() {
@@ -145,6 +136,7 @@ data:
             leave
         fi
     fi
+    grep -qx java /proc/1/comm && exit 0
     [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
     idle=0
     while [ "$idle" -lt 4 ] && [ "$(cat /proc/1/comm)" != java ]; do
@@ -153,6 +145,31 @@ data:
         [ -z "$pids" ] || { idle=0; kill -TERM $pids; }
         sleep 0.3
     done
+  ready.sh: |
+    #!/usr/bin/env bash
+    . /conf/env.sh
+    id=$(cat /data/myid)
+    exec 3<>"/dev/tcp/localhost/$CLIENT_PORT" || exit 1
+    members=$(echo conf >&3 && cat <&3)
+    if grep -q "^server\.$id=.*:participant" <<<"$members"; then
+        exit 0
+    fi
+    if grep -q '^server\.' <<<"$members"; then
+        member=$(hostname -s).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant
+        timeout 25 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" reconfig -add "server.$id=$member;$CLIENT_PORT"
+        exit 1
+    fi
+    all=0
+    existing=0
+    while IFS='.=:' read -r _ member name _; do
+        all=$((all + 1))
+        if getent hosts "$name.$DOMAIN" >/dev/null; then
+            existing=$((existing + 1))
+        elif [ "$member" -le "$id" ]; then
+            exit 1
+        fi
+    done < <(grep '^server\.' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)")
+    [ $((existing * 2)) -le "$all" ]
   zoo.cfg: |
     4lw.commands.whitelist=cons, envi, conf, crst, srvr, stat, mntr, ruok
     dataDir=/data
@@ -179,6 +196,31 @@ data:
     quorumListenOnAllIPs=false
     admin.serverPort=8080
     dynamicConfigFile=/data/zoo.cfg.dynamic
+  zookeeperStart.sh: |
+    #!/usr/bin/env bash
+    set -e
+    . /conf/env.sh
+    host=$(hostname -s)
+    id=$((${host##*-} + 1))
+    members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg 2>/dev/null) || true
+    if ! grep -qsx "$id" /data/myid || ! grep -qs "^server\.$id=" "$members"; then
+        rm -rf /data/conf /data/zoo.cfg.dynamic*
+        mkdir /data/conf
+        members=/data/zoo.cfg.dynamic
+        for ((i = 1; i <= CLUSTER_SIZE || i <= id; i++)); do
+            echo "server.$i=$CLUSTER_NAME-$((i - 1)).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant;$CLIENT_PORT"
+        done >"$members"
+        echo "$id" >/data/myid
+    fi
+    {
+        head -n -1 /conf/zoo.cfg
+        echo "dynamicConfigFile=$members"
+    } >/data/conf/new.cfg
+    mv /data/conf/new.cfg /data/conf/zoo.cfg
+    cp /conf/log*.* /conf/ready.sh /data/conf
+    printf 'networkaddress.cache.%s\n' ttl=5 negative.ttl=0 >/data/conf/java.security
+    export SERVER_JVMFLAGS="-Djava.security.properties=/data/conf/java.security $SERVER_JVMFLAGS"
+    exec zkServer.sh --config /data/conf start-foreground
 kind: ConfigMap
 metadata:
   labels:
@@ -267,6 +309,7 @@ spec:
   - name: tcp-admin-server
     port: 8080
     targetPort: admin-server
+  publishNotReadyAddresses: true
   selector:
     app: zk
     kind: ZookeeperMember
@@ -301,7 +344,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-88c9f91e
+  name: zk-size-3-a611a8e7
   namespace: streams
 spec:
   backoffLimit: 10
@@ -318,16 +361,6 @@ spec:
         release: zk
         sidecar.istio.io/inject: "false"
     spec:
-      affinity:
-        nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - preference:
-              matchExpressions:
-              - key: kubernetes.io/arch
-                operator: In
-                values:
-                - amd64
-            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -373,7 +406,7 @@ spec:
               key: env.sh
               name: zk-configmap
               optional: true
-        image: pravega/zookeeper:0.2.15
+        image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         name: size
         resources:
@@ -444,15 +477,6 @@ spec:
         release: zk
     spec:
       affinity:
-        nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - preference:
-              matchExpressions:
-              - key: kubernetes.io/arch
-                operator: In
-                values:
-                - amd64
-            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -463,7 +487,8 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /usr/local/bin/zookeeperStart.sh
+        - bash
+        - /conf/zookeeperStart.sh
         env:
         - name: ENVOY_SIDECAR_STATUS
           valueFrom:
@@ -471,7 +496,7 @@ spec:
               fieldPath: metadata.annotations['sidecar.istio.io/status']
         - name: ZK_SERVER_HEAP
           value: "1024"
-        image: pravega/zookeeper:0.2.15
+        image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -482,7 +507,9 @@ spec:
         livenessProbe:
           exec:
             command:
-            - zookeeperLive.sh
+            - bash
+            - "-c"
+            - exec 3<>/dev/tcp/localhost/2181 && echo ruok >&3 && cat <&3
           failureThreshold: 3
           initialDelaySeconds: 60
           periodSeconds: 10
@@ -503,9 +530,8 @@ spec:
         readinessProbe:
           exec:
             command:
-            - sh
-            - "-c"
-            - flock -n /data setsid zookeeperReady.sh 2>/dev/null
+            - bash
+            - /data/conf/ready.sh
           failureThreshold: 3
           initialDelaySeconds: 10
           periodSeconds: 10
@@ -527,7 +553,9 @@ spec:
         startupProbe:
           exec:
             command:
-            - zookeeperLive.sh
+            - bash
+            - "-c"
+            - exec 3<>/dev/tcp/localhost/2181 && echo ruok >&3 && cat <&3
           failureThreshold: 90
           periodSeconds: 10
           timeoutSeconds: 10

@@ -78,30 +78,12 @@ data:
             done
         fi
     fi
-    prepare_new_member() {
-        local host id reply i quorum=$((CLUSTER_SIZE / 2 + 1))
-        host=$(hostname -s)
-        id=$((${host##*-} + 1))
-        if grep -qsx "$id" /data/myid && [[ -f /data/conf/zoo.cfg && -f /data/zoo.cfg.dynamic ]]; then return; fi
-        while true; do
-            reply=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo connected && echo srvr >&3 && cat <&3' "$CLIENT_HOST" "$CLIENT_PORT" 2>/dev/null) || true
-            if [[ $reply == *'Mode: '* ]]; then
-                getent() { :; }
-                return
-            fi
-            if ((id == 1)) || [[ $reply && $id -le $quorum ]]; then break; fi
-            echo "Waiting for the ensemble at $CLIENT_HOST"
-            sleep 2
-        done
-        rm -rf /data/conf /data/zoo.cfg.dynamic*
-        for ((i = 1; i <= CLUSTER_SIZE; i++)); do
-            echo "server.$i=$CLUSTER_NAME-$((i - 1)).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant;$CLIENT_PORT"
-        done >/data/zoo.cfg.dynamic
-        echo "$id" >/data/myid
-        mkdir /data/conf
-        cp /conf/zoo.cfg /data/conf
-    }
-    if [[ $0 == *zookeeperStart.sh ]]; then prepare_new_member; fi
+
+    if [[ ! -L /data/tls/renewed || $(readlink /data/tls/renewed) != $(readlink /etc/zookeeper-tls/..data) ]]; then
+        mkdir -p /data/tls
+        ln -sf /etc/zookeeper-tls/*.jks /data/tls
+        ln -sfn "$(readlink /etc/zookeeper-tls/..data)" /data/tls/renewed
+    fi
   log4j-quiet.properties: |
     log4j.rootLogger=ERROR, CONSOLE
     log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
@@ -116,12 +98,27 @@ data:
     log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}
     log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
     log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
+  logback.xml: |
+    <configuration>
+      <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern>
+        </encoder>
+      </appender>
+      <root level="${zookeeper.console.threshold:-INFO}">
+        <appender-ref ref="CONSOLE"/>
+      </root>
+    </configuration>
   pre-stop.sh: |
     #!/usr/bin/env bash
 
     zu() {
-        timeout 15 java -Dlog4j.configuration=file:/conf/log4j-quiet.properties -Dlogback.configurationFile=/conf/logback-quiet.xml \
-            -jar /opt/libs/zu.jar "$@"
+        case $1 in
+        remove) set -- reconfig -remove "$3" ;;
+        sync) set -- get "$3" ;;
+        esac
+        timeout 15 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" "$@" | sed -n 's/^CLUSTER_SIZE=//p'
+        return "${PIPESTATUS[0]}"
     }
 
     leave() {
@@ -161,6 +158,7 @@ data:
             leave
         fi
     fi
+    grep -qx java /proc/1/comm && exit 0
     [ "$(cat /proc/1/cgroup)" = "$(cat /proc/self/cgroup)" ] || exit 0
     idle=0
     while [ "$idle" -lt 4 ] && [ "$(cat /proc/1/comm)" != java ]; do
@@ -172,45 +170,40 @@ data:
   ready.sh: |
     #!/usr/bin/env bash
     . /conf/env.sh
-    serves() { timeout 3 bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo srvr >&3 && cat <&3' "$1" "$CLIENT_PORT" | grep -q '^Mode: '; }
-    may_restart() {
-        own=$(($(cat /data/myid) - 1))
-        [ $(($1 % CLUSTER_SIZE)) -eq "$own" ] || return
-        serves localhost || return 0
-        for ((i = 0; i < CLUSTER_SIZE; i++)); do
-            [ "$i" -eq "$own" ] || serves "$CLUSTER_NAME-$i.$DOMAIN" || return
-        done
-    }
-    restart_for_certificate() {
-        now=$(date +%s)
-        [ $((now % 67)) -lt 40 ] || return
-        for server in $(cat /proc/[0-9]*/stat | awk '$2 == "(java)" { print $22 ":" $1 }' | sort -n) ''; do
-            [ -n "$server" ] || return
-            [ "$(cat "/proc/${server#*:}/cgroup")" != "$(cat /proc/self/cgroup)" ] || break
-        done
-        started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + ${server%:*} / 100))
-        renewed=$(stat -Lc %Y /etc/zookeeper-tls/..data) || return
-        [ "$renewed" -gt $((started + 2)) ] && [ "$renewed" -le "$now" ] && may_restart $((now / 67)) || return
-        echo 'restarted to load a renewed certificate' | tee /dev/termination-log
-        kill -TERM "${server#*:}"
-    }
-    if restart_for_certificate 2>/dev/null; then exit 1; fi
-    (exec 3<>"/dev/tcp/localhost/$CLIENT_PORT") || exit 1
-    members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)
-    if grep -q "^server\.$(cat /data/myid)=.*:participant" "$members"; then
+    id=$(cat /data/myid)
+    exec 3<>"/dev/tcp/localhost/$CLIENT_PORT" || exit 1
+    members=$(echo conf >&3 && cat <&3)
+    if grep -q "^server\.$id=.*:participant" <<<"$members"; then
         exit 0
     fi
-    flock -n /data setsid zookeeperReady.sh 2>/dev/null
+    if grep -q '^server\.' <<<"$members"; then
+        member=$(hostname -s).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant
+        timeout 25 zkCli.sh -waitforconnection -server "localhost:$CLIENT_PORT" reconfig -add "server.$id=$member;$CLIENT_PORT"
+        exit 1
+    fi
+    all=0
+    existing=0
+    while IFS='.=:' read -r _ member name _; do
+        all=$((all + 1))
+        if getent hosts "$name.$DOMAIN" >/dev/null; then
+            existing=$((existing + 1))
+        elif [ "$member" -le "$id" ]; then
+            exit 1
+        fi
+    done < <(grep '^server\.' "$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg)")
+    [ $((existing * 2)) -le "$all" ]
   zoo.cfg: |
+    client.certReload=true
     client.portUnification=true
     portUnification=false
     serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
     ssl.clientAuth=none
-    ssl.keyStore.location=/etc/zookeeper-tls/keystore.jks
+    ssl.enabledProtocols=TLSv1.3,TLSv1.2
+    ssl.keyStore.location=/data/tls/keystore.jks
     ssl.quorum.hostnameVerification=false
-    ssl.quorum.keyStore.location=/etc/zookeeper-tls/keystore.jks
-    ssl.quorum.trustStore.location=/etc/zookeeper-tls/truststore.jks
-    ssl.trustStore.location=/etc/zookeeper-tls/truststore.jks
+    ssl.quorum.keyStore.location=/data/tls/keystore.jks
+    ssl.quorum.trustStore.location=/data/tls/truststore.jks
+    ssl.trustStore.location=/data/tls/truststore.jks
     sslQuorum=true
     sslQuorumReloadCertFiles=true
     4lw.commands.whitelist=cons, envi, conf, crst, srvr, stat, mntr, ruok
@@ -238,6 +231,31 @@ data:
     quorumListenOnAllIPs=false
     admin.serverPort=8080
     dynamicConfigFile=/data/zoo.cfg.dynamic
+  zookeeperStart.sh: |
+    #!/usr/bin/env bash
+    set -e
+    . /conf/env.sh
+    host=$(hostname -s)
+    id=$((${host##*-} + 1))
+    members=$(sed -n 's/^dynamicConfigFile=//p' /data/conf/zoo.cfg 2>/dev/null) || true
+    if ! grep -qsx "$id" /data/myid || ! grep -qs "^server\.$id=" "$members"; then
+        rm -rf /data/conf /data/zoo.cfg.dynamic*
+        mkdir /data/conf
+        members=/data/zoo.cfg.dynamic
+        for ((i = 1; i <= CLUSTER_SIZE || i <= id; i++)); do
+            echo "server.$i=$CLUSTER_NAME-$((i - 1)).$DOMAIN:$QUORUM_PORT:$LEADER_PORT:participant;$CLIENT_PORT"
+        done >"$members"
+        echo "$id" >/data/myid
+    fi
+    {
+        head -n -1 /conf/zoo.cfg
+        echo "dynamicConfigFile=$members"
+    } >/data/conf/new.cfg
+    mv /data/conf/new.cfg /data/conf/zoo.cfg
+    cp /conf/log*.* /conf/ready.sh /data/conf
+    printf 'networkaddress.cache.%s\n' ttl=5 negative.ttl=0 >/data/conf/java.security
+    export SERVER_JVMFLAGS="-Djava.security.properties=/data/conf/java.security $SERVER_JVMFLAGS"
+    exec zkServer.sh --config /data/conf start-foreground
 kind: ConfigMap
 metadata:
   labels:
@@ -362,6 +380,7 @@ spec:
   - name: tcp-admin-server
     port: 8080
     targetPort: admin-server
+  publishNotReadyAddresses: true
   selector:
     app: zk
     kind: ZookeeperMember
@@ -445,7 +464,7 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-f3f72c8f
+  name: zk-size-3-14fe0036
   namespace: streams
 spec:
   backoffLimit: 10
@@ -462,16 +481,6 @@ spec:
         release: zk
         sidecar.istio.io/inject: "false"
     spec:
-      affinity:
-        nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - preference:
-              matchExpressions:
-              - key: kubernetes.io/arch
-                operator: In
-                values:
-                - amd64
-            weight: 100
       automountServiceAccountToken: false
       containers:
       - command:
@@ -517,7 +526,7 @@ spec:
               key: env.sh
               name: zk-configmap
               optional: true
-        image: pravega/zookeeper:0.2.15
+        image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         name: size
         resources:
@@ -573,7 +582,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: logs
-        pravegagen.io/checksum: e9292709d1581173
+        pravegagen.io/checksum: 3984653c381a61d2
       labels:
         app: zk
         app.kubernetes.io/component: zookeeper
@@ -585,15 +594,6 @@ spec:
         release: zk
     spec:
       affinity:
-        nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - preference:
-              matchExpressions:
-              - key: kubernetes.io/arch
-                operator: In
-                values:
-                - amd64
-            weight: 100
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -604,7 +604,8 @@ spec:
       automountServiceAccountToken: false
       containers:
       - command:
-        - /usr/local/bin/zookeeperStart.sh
+        - bash
+        - /conf/zookeeperStart.sh
         env:
         - name: ENVOY_SIDECAR_STATUS
           valueFrom:
@@ -614,7 +615,7 @@ spec:
           value: "1024"
         - name: JDK_JAVA_OPTIONS
           value: "@/etc/pravega-secrets/jvm.args"
-        image: pravega/zookeeper:0.2.15
+        image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -646,7 +647,7 @@ spec:
           exec:
             command:
             - bash
-            - /conf/ready.sh
+            - /data/conf/ready.sh
           failureThreshold: 3
           initialDelaySeconds: 10
           periodSeconds: 10
@@ -693,33 +694,12 @@ spec:
               printf '%s' "$1" | sed -e 's/[\\"]/\\&/g' -e '$!s/$/\\n/' | tr -d '\n'
           }
           {
-              printf '"-D%s=%s"\n' zookeeper.ssl.keyStore.password "$(escaped "$SECRET_0")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.trustStore.password "$(escaped "$SECRET_1")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.keyStore.password "$(escaped "$SECRET_2")"
-              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.trustStore.password "$(escaped "$SECRET_3")"
+              printf '"-D%s=%s"\n' zookeeper.ssl.keyStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.trustStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.keyStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
+              printf '"-D%s=%s"\n' zookeeper.ssl.quorum.trustStore.passwordPath "$(escaped /etc/zookeeper-tls/password)"
           } >/etc/pravega-secrets/jvm.args
-        env:
-        - name: SECRET_0
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_1
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_2
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        - name: SECRET_3
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: zk-tls
-        image: pravega/zookeeper:0.2.15
+        image: zookeeper:3.9.6
         imagePullPolicy: IfNotPresent
         name: secrets
         resources:
@@ -773,6 +753,8 @@ spec:
             path: keystore.jks
           - key: truststore.jks
             path: truststore.jks
+          - key: password
+            path: password
           secretName: zk-tls
   updateStrategy:
     type: RollingUpdate

@@ -8,16 +8,16 @@ from datetime import datetime
 
 from harness import storage_servers
 from harness.deployment import Deployment
-from harness.load import Client, slow_writer, summary
+from harness.load import Client, summary
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import FIRST_STORE, PV, STORE, STORES, options
 from harness.workload import restart_store, run_steps
 
 LAST_THAT_SCANS = "a4d1476d"
-# Frequent checkpoints keep the number of ledgers that a start must read as low as with large ledgers.
-TINY_LEDGERS = options({"bookkeeper.ledger.size.max": 16 << 10, "durablelog.checkpoint.commit.count.min": 100,
-                        "durablelog.checkpoint.commit.threshold.count": 100, "writer.flush.threshold.milliseconds": 2000})
+LEDGERS_PER_ROUND, WRITES_PER_CHECKPOINT = 2020, 4500
+TINY_LEDGERS = options({"bookkeeper.ledger.size.max": 16 << 10, "durablelog.checkpoint.commit.count.min": WRITES_PER_CHECKPOINT,
+                        "durablelog.checkpoint.commit.threshold.count": WRITES_PER_CHECKPOINT, "writer.flush.threshold.milliseconds": 2000})
 BLOCKS = 15
 
 
@@ -26,14 +26,20 @@ def ledger_ids(site: Deployment) -> list[int]:
     return [int(high + low) for high, low in re.findall(r"/00/(\d{4})/L(\d{4})", listing)]
 
 
-def write_ledgers(site: Deployment, count: int) -> None:
-    """Each event fills a ledger, and ledgers have consecutive IDs. A queue of such events would stall the container."""
-    last = max(ledger_ids(site)) + count
-    writer = Client(site, only="write", mebibytes=2048, event_bytes=17 << 10, pending=1, segments=1)
-    with timed(f"{count} ledgers are written"):
+def write_ledgers(site: Deployment) -> None:
+    """Fills each ledger with one event, and then writes small events until the log is truncated.
+
+    The container would restart if it began a ledger during the truncation, and it would stall on a queue of the large events.
+    """
+    last = max(ledger_ids(site)) + LEDGERS_PER_ROUND
+    with timed(f"the ledgers up to {last} are written"):
+        writer = Client(site, only="write", mebibytes=2048, event_bytes=17 << 10, pending=1, segments=1)
         while (missing := last - max(ledger_ids(site))) > 0:
-            writer.await_writes(writer.written() + min(missing, 500))
-    report(summary(writer.stop()))
+            writer.await_writes(writer.written() + missing * 3 // 4)
+        writer.stop()
+        writer = Client(site, only="write", mebibytes=2048, event_bytes=16, pending=1, segments=1)
+        wait_until("the log is truncated", 300, lambda: "" if (count := len(ledger_ids(site))) < 50 else f"{count} ledgers")
+        writer.stop()
 
 
 def container_start(site: Deployment) -> float:
@@ -54,10 +60,8 @@ def test_start_after_many_ledgers(site: Deployment) -> None:
     """With 10 ms for each request to S3, a segment container starts after 10,000 ledgers in at most twice the time of a new one."""
     site.install(storage_servers.distant_s3(site) | TINY_LEDGERS)
     new = [container_start(site) for _ in range(3)]
-    write_ledgers(site, 10_050)
-    writer = slow_writer(site)
-    wait_until("the log is truncated", 300, lambda: "" if (count := len(ledger_ids(site))) < 20 else f"{count} ledgers")
-    writer.stop()
+    for _ in range(5):
+        write_ledgers(site)
     old, skipped = container_start(site), skipped_epochs(site.log(FIRST_STORE))
     report(f"a new container starts in {new} s, and one that skips {skipped} epochs in {old} s")
     require(skipped >= 10_000 and old <= 2 * statistics.median(new), "the start depends on the ledgers")
@@ -69,9 +73,9 @@ SIDE_BY_SIDE = Setup(at_once=2)
 
 @on(SIDE_BY_SIDE)
 def test_update_of_scanning_stores(site: Deployment) -> None:
-    """A released store would scan for more than 110 s. `apply` moves the container to none, and a writer with default retries continues."""
+    """A released store would scan for more than 220 s. `apply` moves the container to none, and a writer with default retries continues."""
     site.install(storage_servers.distant_s3(site) | TINY_LEDGERS | {STORES: 3}, site.released_command(LAST_THAT_SCANS))
-    write_ledgers(site, 1000)
+    write_ledgers(site)
     writer = Client(site, only="verify", mebibytes=1 << 20, event_bytes=1024, bytes_per_second=5 << 10, default_retries="true", stall=400)
     writer.await_writes()
     old_stores = site.history.of("segment-store")
@@ -81,7 +85,7 @@ def test_update_of_scanning_stores(site: Deployment) -> None:
     result = writer.stop()
     report(summary(result))
     check_equal("no released store starts a container", [pod.log().count("Starting Container") for pod in old_stores], starts)
-    require(sum(skipped_epochs(site.log(f"{STORE}-{number}")) for number in range(3)) >= 1000, "no store has skipped the epochs")
+    require(sum(skipped_epochs(site.log(f"{STORE}-{number}")) for number in range(3)) >= 2000, "no store has skipped the epochs")
     require(result["longest_wait"] < 90, "the pause is too long")
     site.serves()
 
