@@ -3,7 +3,7 @@
 local sizes = {
   laptop: {
     member: { count: 1, cpu: '50m', memory: '512Mi', volume: '1Gi' },
-    bookie: { count: 1, cpu: '100m', memory: '896Mi', journal: '4Gi', ledgers: '4Gi', index: '1Gi' },
+    bookie: { count: 1, cpu: '100m', memory: '896Mi', journal: '4Gi', ledgers: '4Gi', index: '2Gi' },
     controller: { count: 1, cpu: '100m', memory: '768Mi' },
     store: { count: 1, cpu: '200m', memory: '2Gi' },
     containers: 1,
@@ -40,6 +40,9 @@ local when(condition, fields) = if condition then fields else {};
 local mixin(object) =
   { [key]+: mixin(object[key]) for key in std.objectFields(object) if std.isObject(object[key]) }
   + { [key]: object[key] for key in std.objectFields(object) if !std.isObject(object[key]) };
+
+// Pravega's image runs only on amd64 nodes.
+local onAmd64 = { spec: { nodeSelector: { 'kubernetes.io/arch': 'amd64' } } };
 
 local networkPolicy = {
   enabled: true,
@@ -101,7 +104,7 @@ function(size, zones=[])
     cluster: mixin({
       spec: {
         version: '0.13.0',
-        pravega: metrics {
+        pravega: metrics + when(!isLaptop, { controllerPodTemplate: onAmd64, segmentStorePodTemplate: onAmd64 }) {
           image: { repository: 'pravega/pravega' },
           controllerReplicas: s.controller.count,
           controllerResources: resources(s.controller),

@@ -251,7 +251,9 @@ class RuleTest(VolumeCase):
         self.install(BOOKKEEPER)
         self.plain_apply(TWO_DIRECTORIES, "ConfigMap")
         self.finish({})
-        self.assertEqual(self.world.writes, [f"patch ConfigMap/bk-bookie {sign}pravegagen.io/permit-change" for sign in "+-"])
+        # A bookie can have started with the other ConfigMap, so the bookies restart. Their StatefulSet and their PVCs stay as they are.
+        others = [line for line in self.world.writes if "Pod/" not in line and "pravegagen.io/restart" not in line]
+        self.assertEqual(others, [f"patch ConfigMap/bk-bookie {sign}pravegagen.io/permit-change" for sign in "+-"])
         self.plain_apply(TWO_DIRECTORIES, "ConfigMap")
         self.interrupt(TWO_DIRECTORIES, "delete Pod/")
         self.assertEqual(self.cluster.get("ConfigMap", "bk-bookie")["data"]["BK_allowStorageExpansion"], "true")

@@ -42,7 +42,8 @@ void restart_scanning_stores(const Change& change, std::int64_t replicas, const 
   stop.what = "Delete all outdated pods of " + title_of(stores) + " together";
   stop.operation = op::DeleteBrokenPods{.replicas = replicas, .includes_ready = true};
   stage.disrupt(
-      "All segment stores restart together, so reads and writes pause for up to a minute. One at a time, segment containers would move to stores "
+      "All segment stores restart together, so reads and writes pause for about a minute. One at a time, segment containers would move to "
+      "stores "
       "that have no agent yet, where a start can take hours after a long uptime.");
 }
 

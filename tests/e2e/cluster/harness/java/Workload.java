@@ -280,11 +280,11 @@ public class Workload {
         write("checkpoints", 0, 700, 100, 5);
     }
 
-    /** Adds as much to the state of the controllers' own reader group as three idle hours would. */
+    /** Adds as much to the state of the controllers' own reader group as an idle hour or two would. */
     static void longReaderNames() {
         try (EventStreamClientFactory system = EventStreamClientFactory.withScope("_system", CONFIG)) {
-            for (int number = 0; number < 12; number++) {
-                system.createReader(number + "r".repeat(60_000), "commitStreamReaders", BYTES, ReaderConfig.builder().build()).close();
+            for (int number = 0; number < 1050; number++) {
+                system.createReader(number + "r".repeat(245), "commitStreamReaders", BYTES, ReaderConfig.builder().build()).close();
             }
         }
     }
