@@ -1,6 +1,8 @@
 package pravegagen;
 
+import io.netty.util.internal.PlatformDependent;
 import io.pravega.client.stream.impl.ByteBufferSerializer;
+import io.pravega.segmentstore.server.host.handler.ServerConnection;
 import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
 import io.pravega.storage.azure.AzureClient;
 import java.lang.invoke.MethodHandles;
@@ -15,12 +17,13 @@ import javassist.expr.ExprEditor;
 import javassist.expr.MethodCall;
 
 /**
- * Inserts one call into each of three classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
+ * Inserts one call into each of four classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
  * REST servers need it.
  */
 final class Patches {
     private static final String JOURNAL = "io.pravega.segmentstore.storage.chunklayer.SystemJournal";
     private static final String AZURE = "io.pravega.storage.azure.AzureChunkStorage";
+    private static final String TRACKER = "io.pravega.segmentstore.server.host.handler.ConnectionTracker";
     private static final String READER = "io.pravega.client.stream.impl.ReaderGroupStateManager";
 
     interface Patch {
@@ -31,6 +34,7 @@ final class Patches {
 
     static void patchSegmentStore() {
         install(pool -> define(withEpochSkips(pool.get(JOURNAL)), ChunkStorage.class));
+        install(pool -> define(withSmallerBacklog(pool.get(TRACKER)), ServerConnection.class));
         install(pool -> {
             if (pool.find(AZURE) != null) define(withBlockLimits(pool.get(AZURE)), AzureClient.class);
         });
@@ -77,6 +81,16 @@ final class Patches {
         });
         if (!storage.isModified()) throw new NotFoundException("the call of appendBlock");
         return storage;
+    }
+
+    /**
+     * The second argument limits the unacknowledged writes of one connection, and twice that limits all connections. It is always 128 MiB,
+     * which suits 4 GiB of direct memory. With less, a few fast writers exhaust the memory, because those writes also enter the cache at once.
+     */
+    private static CtClass withSmallerBacklog(CtClass tracker) throws CannotCompileException, NotFoundException {
+        long bytes = Math.max(PlatformDependent.maxDirectMemory() / 32, 8 << 20);
+        tracker.getConstructor("(II)V").insertBefore("$2 = (int) Math.min((long) $2, " + bytes + "L);");
+        return tracker;
     }
 
     /** A reader compacts its group's state when a timer of 3 seconds expires. The only reader of a group resets that timer every 2 seconds. */

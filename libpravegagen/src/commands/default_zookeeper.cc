@@ -79,9 +79,8 @@ void check_default_zookeeper(const Run& run, const Compilation& compilation) {
         *node.origin, Severity::error, Code::missing_field, {"spec", "image"},
         concat({"an explicit image is required: the default has changed from ", kPreviousDefault, " to ", default_image(), ", and ",
                 obstacle}),
-        concat({"set `spec.image: {repository: ", repository, ", tag: ", kMaintainedZookeeper,
-                "}`, and mirror or pin that image; to keep the previous image, set the repository to pravega/zookeeper and the tag to "
-                "0.2.15"})));
+        concat({"set `spec.image: {repository: ", repository, ", tag: ", kMaintainedZookeeper, "}`, and mirror or pin that image; ",
+                "to keep the previous image, set the repository to pravega/zookeeper and the tag to 0.2.15"})));
   }
 }
 

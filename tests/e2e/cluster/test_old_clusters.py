@@ -150,7 +150,7 @@ def test_direct_memory(site: Deployment) -> None:
     site.install()
     writers = overload()
     wait_until("the overload lasts two minutes", 400, lambda: " ".join(one.name for one in writers if one.progress().get("seconds", 0) < 120))
-    report(f"{[summary(writer.stop()) for writer in writers]}; {site.log(FIRST_STORE).count('OutOfMemoryError')} errors were caught")
+    report(f"{[summary(writer.stop()) for writer in writers]}; {site.log(FIRST_STORE).count('java.lang.OutOfMemoryError')} errors were caught")
     site.nothing_restarted()
 
     site.settings |= {f"{PV}.pravega.segmentStoreJVMOptions": ["-Xmx512m", "-XX:MaxDirectMemorySize=384m"],

@@ -280,10 +280,15 @@ public class Workload {
         write("checkpoints", 0, 700, 100, 5);
     }
 
-    /** Adds as much to the state of the controllers' own reader group as an idle hour or two would. */
+    static long controllerGroupBytes() {
+        StreamCut tail = streams.fetchStreamInfo("_system", "_RGcommitStreamReaders").join().getTailStreamCut();
+        return tail.asImpl().getPositions().values().iterator().next();
+    }
+
+    /** Grows the state of the controllers' own reader group until a compaction is due. Two readers would then compact it by themselves. */
     static void longReaderNames() {
         try (EventStreamClientFactory system = EventStreamClientFactory.withScope("_system", CONFIG)) {
-            for (int number = 0; number < 1050; number++) {
+            for (int number = 0; controllerGroupBytes() < 511 << 10; number++) {
                 system.createReader(number + "r".repeat(245), "commitStreamReaders", BYTES, ReaderConfig.builder().build()).close();
             }
         }
