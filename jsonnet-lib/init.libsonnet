@@ -5,7 +5,7 @@ local sizes = {
     member: { count: 1, cpu: '50m', memory: '512Mi', volume: '1Gi' },
     bookie: { count: 1, cpu: '100m', memory: '896Mi', journal: '4Gi', ledgers: '4Gi', index: '2Gi' },
     controller: { count: 1, cpu: '100m', memory: '768Mi' },
-    store: { count: 1, cpu: '200m', memory: '2Gi' },
+    store: { count: 1, cpu: '200m', memory: '2304Mi' },
     containers: 1,
     buckets: 4,
     replicas: 1,

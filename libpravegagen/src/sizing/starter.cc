@@ -169,7 +169,7 @@ constexpr SizeRow kSizeRows[] = {
     {"controller_memory", {"768Mi", "1Gi", "2Gi"}},
     {"stores", {"1", "2", "4"}},
     {"store_cpu", {"200m", "500m", "1"}},
-    {"store_memory", {"2Gi", "3Gi", "8Gi"}},
+    {"store_memory", {"2304Mi", "3Gi", "8Gi"}},
     {"store_java", {"    segmentStoreJVMOptions: [-Xmx512m, \"-XX:MaxDirectMemorySize=896m\"]\n", "", ""}},
     {"containers", {"1", "8", "16"}},
     {"buckets", {"4", "8", "8"}},

@@ -11,34 +11,30 @@ from harness.deployment import Deployment
 from harness.load import Client, summary
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import FIRST_STORE, PV, STORE, STORES, options
+from harness.settings import FIRST_STORE, PV, STORE, STORES, Settings, options
 from harness.workload import restart_store, run_steps
 
 LAST_THAT_SCANS = "a4d1476d"
-LEDGERS_PER_ROUND, WRITES_PER_CHECKPOINT = 2020, 4500
-TINY_LEDGERS = options({"bookkeeper.ledger.size.max": 16 << 10, "durablelog.checkpoint.commit.count.min": WRITES_PER_CHECKPOINT,
-                        "durablelog.checkpoint.commit.threshold.count": WRITES_PER_CHECKPOINT, "writer.flush.threshold.milliseconds": 2000})
 BLOCKS = 15
 
 
-def ledger_ids(site: Deployment) -> list[int]:
-    listing = site.zookeeper_cli("zookeeper-0", "ls", "-R", "/pravega/pravega/bookkeeper/ledgers/00")
-    return [int(high + low) for high, low in re.findall(r"/00/(\d{4})/L(\d{4})", listing)]
+def tiny_ledgers(count: int) -> Settings:
+    """The first checkpoint follows that many ledgers, because a container can restart if it begins a ledger while it truncates its log."""
+    return options({"bookkeeper.ledger.size.max": 16 << 10, "writer.flush.threshold.milliseconds": 2000,
+                    **{f"durablelog.checkpoint.commit.{name}": 2 * count + 1000 for name in ("count.min", "threshold.count")}})
 
 
-def write_ledgers(site: Deployment) -> None:
-    """Fills each ledger with one event, and then writes small events until the log is truncated.
+def write_ledgers(site: Deployment, count: int) -> None:
+    """Fills each ledger with one event. Small events then lead to a truncation, so that a start has as little to read as usual."""
+    def is_truncated() -> bool:
+        logs = "".join(site.log(pod.name, "--tail=3000") for pod in site.history.of("segment-store") if not pod.gone)
+        return any(int(ledger) > count for ledger in re.findall(r"Truncated up to .* LedgerId = (\d+)", logs))
 
-    The container would restart if it began a ledger during the truncation, and it would stall on a queue of the large events.
-    """
-    last = max(ledger_ids(site)) + LEDGERS_PER_ROUND
-    with timed(f"the ledgers up to {last} are written"):
-        writer = Client(site, only="write", mebibytes=2048, event_bytes=17 << 10, pending=1, segments=1)
-        while (missing := last - max(ledger_ids(site))) > 0:
-            writer.await_writes(writer.written() + missing * 3 // 4)
-        writer.stop()
+    with timed(f"{count} ledgers are written"):
+        # A queue of these events would stall the container.
+        Client(site, only="write", mebibytes=count * 19 >> 10, event_bytes=17 << 10, pending=1, segments=1).finish()
         writer = Client(site, only="write", mebibytes=2048, event_bytes=16, pending=1, segments=1)
-        wait_until("the log is truncated", 300, lambda: "" if (count := len(ledger_ids(site))) < 50 else f"{count} ledgers")
+        wait_until("the log is truncated", 600, lambda: "" if is_truncated() else "not yet")
         writer.stop()
 
 
@@ -58,10 +54,11 @@ def skipped_epochs(log: str) -> int:
 @on(Setup())
 def test_start_after_many_ledgers(site: Deployment) -> None:
     """With 10 ms for each request to S3, a segment container starts after 10,000 ledgers in at most twice the time of a new one."""
-    site.install(storage_servers.distant_s3(site) | TINY_LEDGERS)
+    site.install(storage_servers.distant_s3(site))
     new = [container_start(site) for _ in range(3)]
-    for _ in range(5):
-        write_ledgers(site)
+    site.settings |= tiny_ledgers(10_000)
+    site.run_apply()
+    write_ledgers(site, 10_000)
     old, skipped = container_start(site), skipped_epochs(site.log(FIRST_STORE))
     report(f"a new container starts in {new} s, and one that skips {skipped} epochs in {old} s")
     require(skipped >= 10_000 and old <= 2 * statistics.median(new), "the start depends on the ledgers")
@@ -74,8 +71,8 @@ SIDE_BY_SIDE = Setup(at_once=2)
 @on(SIDE_BY_SIDE)
 def test_update_of_scanning_stores(site: Deployment) -> None:
     """A released store would scan for more than 220 s. `apply` moves the container to none, and a writer with default retries continues."""
-    site.install(storage_servers.distant_s3(site) | TINY_LEDGERS | {STORES: 3}, site.released_command(LAST_THAT_SCANS))
-    write_ledgers(site)
+    site.install(storage_servers.distant_s3(site) | tiny_ledgers(2000) | {STORES: 3}, site.released_command(LAST_THAT_SCANS))
+    write_ledgers(site, 2000)
     writer = Client(site, only="verify", mebibytes=1 << 20, event_bytes=1024, bytes_per_second=5 << 10, default_retries="true", stall=400)
     writer.await_writes()
     old_stores = site.history.of("segment-store")
