@@ -41,7 +41,9 @@ def cures_for(deployment, server):
     spec = deployment.specs[RESOURCES[server]]
     bookie_image = at(spec, "image", "imageSpec", "repository") or "pravega/bookkeeper"
     bookie_spec = {"repository": f"{MIRROR}/{bookie_image}", "pullPolicy": "IfNotPresent"}
-    image = {ZK: {"image": {"repository": f"{MIRROR}/pravega/zookeeper"}}, BK: {"image": {"imageSpec": bookie_spec}},
+    has_default_member = "mode=operator" not in deployment.config and "image" not in spec
+    member = {"repository": f"{MIRROR}/library/zookeeper", "tag": "3.9.6"} if has_default_member else {"repository": f"{MIRROR}/pravega/zookeeper"}
+    image = {ZK: {"image": member}, BK: {"image": {"imageSpec": bookie_spec}},
              PV: {"pravega": {"image": {"repository": f"{MIRROR}/pravega/pravega"}}}}[RESOURCES[server]]
     memory = {"cpu": "2", "memory": "9009Mi"}
     cures = {"scheduling": Cure("Unschedulable", "dedicated", pod("tolerations", [{"key": "dedicated", "operator": "Exists"}])),
