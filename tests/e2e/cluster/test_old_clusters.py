@@ -26,16 +26,20 @@ def tiny_ledgers(count: int) -> Settings:
 
 def write_ledgers(site: Deployment, count: int) -> None:
     """Fills each ledger with one event. Small events then lead to a truncation, so that a start has as little to read as usual."""
-    def is_truncated() -> bool:
-        logs = "".join(site.log(pod.name, "--tail=3000") for pod in site.history.of("segment-store") if not pod.gone)
-        return any(int(ledger) > count for ledger in re.findall(r"Truncated up to .* LedgerId = (\d+)", logs))
+    def await_line(pattern: str) -> None:
+        def is_logged() -> bool:
+            logs = "".join(site.log(pod.name, "--tail=3000") for pod in site.history.of("segment-store") if not pod.gone)
+            return any(int(number) > count for number in re.findall(pattern, logs))
+
+        wait_until(f"a store logs {pattern}", 600, lambda: "" if is_logged() else "not yet")
 
     with timed(f"{count} ledgers are written"):
         # A queue of these events would stall the container.
         Client(site, only="write", mebibytes=count * 19 >> 10, event_bytes=17 << 10, pending=1, segments=1).finish()
         writer = Client(site, only="write", mebibytes=2048, event_bytes=16, pending=1, segments=1)
-        wait_until("the log is truncated", 600, lambda: "" if is_truncated() else "not yet")
+        await_line(r"MetadataCheckpointOperation\((\d+)\) stored")
         writer.stop()
+        await_line(r"Truncated up to .* LedgerId = (\d+)")
 
 
 def container_start(site: Deployment) -> float:
@@ -54,7 +58,8 @@ def skipped_epochs(log: str) -> int:
 @on(Setup())
 def test_start_after_many_ledgers(site: Deployment) -> None:
     """With 10 ms for each request to S3, a segment container starts after 10,000 ledgers in at most twice the time of a new one."""
-    site.install(storage_servers.distant_s3(site))
+    # Any start reads up to 100 journals that follow the last snapshot. That would vary more than the time under test.
+    site.install(storage_servers.distant_s3(site) | options({"storage.journal.snapshot.update.count.max": 5}))
     new = [container_start(site) for _ in range(3)]
     site.settings |= tiny_ledgers(10_000)
     site.run_apply()
