@@ -300,7 +300,7 @@ static void test_starter(void) {
   input.size = output.size;
   options.format = PVG_FORMAT_JSON;
   CHECK(pvg_summarize(&input, 1, &options, &result) == PVG_OK && pvg_result_output(result, &output) == PVG_OK);
-  CHECK(strstr(output.data, "\"cpu\": \"450m\"") != NULL && strstr(output.data, "\"memory\": \"4224Mi\"") != NULL);
+  CHECK(strstr(output.data, "\"cpu\": \"450m\"") != NULL && strstr(output.data, "\"memory\": \"4480Mi\"") != NULL);
   pvg_result_free(result);
   CHECK(pvg_starter("huge", "claim", "", NULL, &result) == PVG_INVALID_INPUT);
   pvg_result_free(result);
