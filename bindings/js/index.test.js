@@ -16,7 +16,7 @@ test("results have their types", () => {
   assert.equal(pravegagen("diff", { inputs: zk, old: zk, options: larger }).result.differences[0].change, "changed");
   const text = pravegagen("images", { inputs: zk, options: { output: "text" } });
   assert.equal(text.result, undefined);
-  assert.match(text.text, /^pravega\/zookeeper/);
+  assert.match(text.text, /^zookeeper:/);
 });
 
 test("an input is text or bytes, with or without a name", () => {
