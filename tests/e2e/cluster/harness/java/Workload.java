@@ -280,15 +280,10 @@ public class Workload {
         write("checkpoints", 0, 700, 100, 5);
     }
 
-    static long controllerGroupBytes() {
-        StreamCut tail = streams.fetchStreamInfo("_system", "_RGcommitStreamReaders").join().getTailStreamCut();
-        return tail.asImpl().getPositions().values().iterator().next();
-    }
-
-    /** Grows the state of the controllers' own reader group until a compaction is due. Two readers would then compact it by themselves. */
+    /** Grows the state of the controllers' own reader group until a compaction is almost due. Beyond that, two readers would compact it. */
     static void longReaderNames() {
         try (EventStreamClientFactory system = EventStreamClientFactory.withScope("_system", CONFIG)) {
-            for (int number = 0; controllerGroupBytes() < 511 << 10; number++) {
+            for (int number = 0; number < 900; number++) {
                 system.createReader(number + "r".repeat(245), "commitStreamReaders", BYTES, ReaderConfig.builder().build()).close();
             }
         }
