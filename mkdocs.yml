@@ -79,6 +79,7 @@ nav:
       - v1alpha1 field mapping: tests/unit/program/v1alpha1_fields.md
       - Diagnostics: diagnostics.md
       - Alerts: alerts.md
+      - Status reasons: status-reasons.md
       - Change checks: change-checks.md
       - Lint rules: lint.md
       - Mode differences: modes.md
