@@ -24,6 +24,8 @@ using Vm = std::unique_ptr<JsonnetVm, FreeVm>;
 constexpr const char* kMissingLibrary = "Jsonnet requires the shared library libjsonnet.so.0: install it (libjsonnet0 on Debian)";
 constexpr unsigned kMostFrames = 500;                 // as the command jsonnet has it
 constexpr double kFirstInexact = 9007199254740992.0;  // 2^53: the next whole number has no double of its own
+// By default, libjsonnet collects garbage from 1,000 heap objects on, which takes a quarter of an overlay's time.
+constexpr unsigned kObjectsBeforeCollection = 50000;
 
 // What the callbacks get.
 struct Context {
@@ -67,42 +69,54 @@ JsonnetJsonValue* render(void* given, const JsonnetJsonValue* const* arguments, 
   return JSONNET(jsonnet_json_make_string)(context->vm, text.c_str());
 }
 
-// The place of the first number that Jsonnet may have rounded; false when there is none.
-bool find_inexact(const pvg::Value& value, const pvg::FieldPath& path, std::string& place) {
-  if (value.is_map()) {
-    for (const pvg::Member& member : value.members()) {
-      if (find_inexact(member.value, path / std::string_view(member.key), place)) return true;
-    }
-  } else if (value.is_list()) {
-    for (std::size_t i = 0; i < value.items().size(); ++i) {
-      if (find_inexact(value.items()[i], path / i, place)) return true;
-    }
+// Returns the path of the first number that Jsonnet may have rounded.
+std::optional<pvg::FieldPath> find_inexact(const pvg::Value& value, const pvg::Path& path) {
+  for (const pvg::Member& member : pvg::members(value)) {
+    if (auto found = find_inexact(member.value, path / std::string_view(member.key))) return found;
+  }
+  for (std::size_t i = 0; i < pvg::items(value).size(); ++i) {
+    if (auto found = find_inexact(value.items()[i], path / i)) return found;
   }
   const double number = value.kind() == pvg::Kind::integer  ? static_cast<double>(value.integer())
                         : value.kind() == pvg::Kind::number ? value.number()
                                                             : 0;
-  if (std::abs(number) < kFirstInexact) return false;
-  place = path.text();
-  return true;
+  return std::abs(number) < kFirstInexact ? std::nullopt : std::optional(path.own());
 }
 
-// Jsonnet writes 0.1 as 0.10000000000000001.
-Outcome with_short_numbers(std::string json) {
+std::string indented_json(const pvg::Value& value) {
+  std::string out;
+  pvg::JsonWriter writer(out);
+  pvg::write_value(writer, value);
+  return out + '\n';
+}
+
+// Writes the member "value" of a JSON object again, because Jsonnet writes 0.1 as 0.10000000000000001. The value is wrapped in an object,
+// since the reader treats a text as JSON only if it begins with a brace.
+Outcome with_short_numbers(std::string wrapped, std::string (*write)(const pvg::Value&)) {
   std::vector<pvg::Document> documents;
   pvg::Diagnostics problems;
-  // As a member, since the reader takes only what begins with a brace for JSON.
-  pvg::read_documents({"<result>", "{\"value\": " + std::move(json) + "}"}, 0, documents, problems);
+  pvg::read_documents({"<result>", std::move(wrapped)}, 0, documents, problems);
   if (problems.has_errors()) return {false, "invalid Jsonnet result: " + problems.all().front().message};
-  const pvg::Value& value = *documents.front().root.find("value");
-  std::string place;
-  if (find_inexact(value, {}, place)) {
-    return {false, (place.empty() ? "the result" : place) + " is 2^53 or larger, so Jsonnet may have rounded it: write it as a string"};
+  const pvg::Value& value = pvg::at(documents.front().root, "value");
+  if (const std::optional<pvg::FieldPath> path = find_inexact(value, {})) {
+    const std::string place = path->empty() ? "the result" : path->text();
+    return {false, place + " is 2^53 or larger, so Jsonnet may have rounded it: write it as a string"};
   }
-  Outcome outcome{true, {}};
-  pvg::JsonWriter writer(outcome.text);
-  pvg::write_value(writer, value);
-  outcome.text += '\n';
-  return outcome;
+  return {true, write(value)};
+}
+
+struct ExchangeContext {
+  JsonnetVm* vm;
+  const Exchange& exchange;
+};
+
+JsonnetJsonValue* exchange_objects(void* given, const JsonnetJsonValue* const* arguments, int* success) {
+  const auto* context = static_cast<const ExchangeContext*>(given);
+  const char* result = JSONNET(jsonnet_json_extract_string)(context->vm, arguments[0]);
+  const bool is_wrapped = result != nullptr && *result == '{';
+  const std::optional<std::string> next = context->exchange(with_short_numbers(is_wrapped ? result : "{}", pvg::compact_json));
+  *success = 1;
+  return next ? JSONNET(jsonnet_json_make_string)(context->vm, next->c_str()) : JSONNET(jsonnet_json_make_null)(context->vm);
 }
 
 Outcome run(const Vm& vm, const std::string& name, const std::string& text, const Host& host) {
@@ -117,7 +131,7 @@ Outcome run(const Vm& vm, const std::string& name, const std::string& text, cons
   std::string said = output;
   JSONNET(jsonnet_realloc)(vm.get(), output, 0);
   if (failed != 0) return {false, error_text(said)};
-  return with_short_numbers(std::move(said));
+  return with_short_numbers("{\"value\": " + std::move(said) + "}", indented_json);
 }
 
 // A text in single quotes of Jsonnet that hold everything as it is but themselves.
@@ -140,19 +154,27 @@ Outcome evaluate(const std::string& name, const std::string& text, const Host& h
   return run(vm, name, text, host);
 }
 
-Outcome apply_overlays(const std::string& objects, const std::vector<std::string>& names, const Host& host) {
+Outcome apply_overlays(const std::string& objects, const std::vector<std::string>& names, const Host& host, const Exchange& exchange) {
   if (!load_library()) return {false, kMissingLibrary};
   std::string program =
       "local apply(objects, entry) =\n"
       "  if std.isFunction(entry.overlay) then entry.overlay(objects)\n"
       "  else if std.isObject(entry.overlay) then objects + entry.overlay\n"
       "  else error entry.name + ' must be a function or an object, but its type is ' + std.type(entry.overlay);\n"
-      "std.foldl(apply, [";
+      "local overlays = [";
   for (std::size_t i = 0; i < names.size(); ++i) {
     program += "{name: " + quoted(names[i]) + ", overlay: import '" + std::to_string(i) + "'}, ";
   }
-  program += "], std.parseJson(std.extVar('objects')))\n";
+  program +=
+      "];\n"
+      "local result(objects) = '' + {value: std.foldl(apply, overlays, std.parseJson(objects))};\n"
+      "local serve(objects) = if objects != null then serve(std.native('pravegagen.exchange')(result(objects))) tailstrict;\n"
+      "serve(std.extVar('objects'))\n";
   const Vm vm(JSONNET(jsonnet_make)());
+  JSONNET(jsonnet_gc_min_objects)(vm.get(), kObjectsBeforeCollection);
+  ExchangeContext context{vm.get(), exchange};
+  const char* const parameters[] = {"result", nullptr};
+  JSONNET(jsonnet_native_callback)(vm.get(), "pravegagen.exchange", exchange_objects, &context, parameters);
   JSONNET(jsonnet_ext_var)(vm.get(), "objects", objects.c_str());
   return run(vm, std::string(kOverlayFolder) + "apply", program, host);
 }

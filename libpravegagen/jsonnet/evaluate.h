@@ -6,6 +6,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,10 +46,16 @@ struct Outcome {
 [[nodiscard]] Outcome evaluate(const std::string& name, const std::string& text, const Host& host,
                                const std::vector<Parameter>& parameters = {});
 
-// The objects with the overlays applied to them, in order. Each file is imported by its index, "0", "1", …, from the folder
-// kOverlayFolder; it is a function of the objects, or an object that is added to them.
+// Receives the result for one map of objects, and returns the next map, if there is one.
+using Exchange = std::function<std::optional<std::string>(const Outcome& result)>;
+
+// Applies the overlays in order to `objects`, and then to each map that `exchange` returns. All maps share one evaluation, because
+// libjsonnet needs longer to start than to apply an overlay. The outcome is an error if the evaluation fails before the last map is done.
+// Each file is imported by its index, "0", "1", …, from the folder kOverlayFolder. It is a function of the objects, or an object that is
+// added to them.
 inline constexpr std::string_view kOverlayFolder = "<overlays>/";
-[[nodiscard]] Outcome apply_overlays(const std::string& objects, const std::vector<std::string>& names, const Host& host);
+[[nodiscard]] Outcome apply_overlays(const std::string& objects, const std::vector<std::string>& names, const Host& host,
+                                     const Exchange& exchange);
 
 // A file of our own library, "pravega.libsonnet"; nullptr when it has none of that name. As a path it is in kLibraryFolder.
 inline constexpr std::string_view kLibraryFolder = "<pravegagen>/";

@@ -1,13 +1,19 @@
 #include "io/limited_process.h"
 
 #include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstring>
 #include <exception>
+#include <optional>
+#include <utility>
 
 #include "io/files.h"
 
@@ -15,7 +21,31 @@ namespace cli {
 
 namespace {
 
-constexpr std::size_t kMostBytes = std::size_t{256} << 20U;  // of the outcome
+constexpr unsigned kMostSeconds = 20;
+constexpr unsigned kMostMebibytes = 2048;
+constexpr std::string_view kSocketName = "<Jsonnet process>";
+
+// A message is its size, a byte that tells a result from an error, and the text.
+bool send_message(int socket, bool ok, std::string_view text) {
+  std::string header(sizeof(std::size_t), '\0');
+  const std::size_t size = text.size();
+  std::memcpy(header.data(), &size, sizeof size);
+  return !write_all(socket, header + (ok ? '+' : '-'), kSocketName) && !write_all(socket, text, kSocketName);
+}
+
+bool read_exactly(int socket, std::size_t size, std::string& text) {
+  text.reserve(size);
+  return size == 0 || (!read_all(socket, kSocketName, size - 1, text) && text.size() == size);
+}
+
+std::optional<Outcome> receive_message(int socket) {
+  std::size_t size = 0;
+  std::string header;
+  if (!read_exactly(socket, sizeof size + 1, header)) return std::nullopt;
+  std::memcpy(&size, header.data(), sizeof size);
+  Outcome out{header.back() == '+', {}};
+  return read_exactly(socket, size, out.text) ? std::optional(std::move(out)) : std::nullopt;
+}
 
 // A lower limit that is there already stays.
 void limit(decltype(RLIMIT_CPU) what, rlim_t most) {
@@ -26,29 +56,35 @@ void limit(decltype(RLIMIT_CPU) what, rlim_t most) {
   static_cast<void>(setrlimit(what, &now));
 }
 
-void set_limits() {
-  limit(RLIMIT_CPU, kMostSeconds);
-  limit(RLIMIT_CORE, 0);
-#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)  // which reserve more than there is
-  limit(RLIMIT_AS, rlim_t{kMostMebibytes} << 20U);
-#endif
+// Waits for a request and restarts the CPU timer. The child exits when the parent has closed the socket.
+std::string next_request(int socket) {
+  std::optional<Outcome> request = receive_message(socket);
+  const itimerval timer{{}, {kMostSeconds, 0}};
+  if (!request || setitimer(ITIMER_PROF, &timer, nullptr) != 0) _exit(1);
+  return std::move(request->text);
 }
 
-[[noreturn]] void child(int out, const std::function<Evaluation()>& body) {
-  int code = 0;
+[[noreturn]] void run_child(int socket, const LimitedProcess::Body& body) {
+  std::signal(SIGPROF, SIG_DFL);
+  limit(RLIMIT_CORE, 0);
+#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)  // The sanitizers reserve more address space than the limit.
+  limit(RLIMIT_AS, rlim_t{kMostMebibytes} << 20U);
+#endif
+  const auto exchange = [socket](const Outcome& answer) {
+    if (!send_message(socket, answer.ok, answer.text)) _exit(1);
+    return next_request(socket);
+  };
   try {
-    set_limits();
-    const Evaluation outcome = body();
-    if (write_all(out, (outcome.ok ? "+" : "-") + outcome.text, "<pipe>")) code = 1;
+    exchange(body(next_request(socket), exchange));
   } catch (const std::exception&) {
-    code = 1;  // memory
+    _exit(1);  // The parent reports this as exhausted memory.
   }
-  _exit(code);
+  _exit(0);
 }
 
 std::string reason_of(int status) {
   const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
-  if (signal == SIGXCPU || signal == SIGKILL) {
+  if (signal == SIGPROF || signal == SIGXCPU || signal == SIGKILL) {
     return "Jsonnet evaluation exceeded the limit of " + std::to_string(kMostSeconds) + " seconds of CPU time";
   }
   if (signal == SIGSEGV || signal == SIGBUS)
@@ -58,29 +94,37 @@ std::string reason_of(int status) {
 
 }  // namespace
 
-Evaluation run_limited(const std::function<Evaluation()>& body) {
-  int ends[2];
-  if (pipe(ends) != 0) return {false, failure_text("create", "<pipe>")};
-  const pid_t process = fork();
-  if (process < 0) {
+LimitedProcess::LimitedProcess(const Body& body) {
+  std::array<int, 2> ends{};
+  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) return;
+  process_ = fork();
+  if (process_ == 0) {
     close(ends[0]);
-    close(ends[1]);
-    return {false, "cannot start a process to evaluate Jsonnet"};
-  }
-  if (process == 0) {
-    close(ends[0]);
-    child(ends[1], body);
+    run_child(ends[1], body);
   }
   close(ends[1]);
-  std::string text;
-  const Failure failure = read_all(ends[0], "<pipe>", kMostBytes, text);
-  close(ends[0]);
-  int status = 0;
-  while (waitpid(process, &status, 0) < 0 && errno == EINTR) {
+  socket_ = ends[0];
+}
+
+LimitedProcess::~LimitedProcess() { stop(); }
+
+int LimitedProcess::stop() {
+  if (socket_ >= 0) {
+    // A child that was forked later holds a copy of the socket, so close() alone would not end this child.
+    shutdown(socket_, SHUT_RDWR);
+    close(std::exchange(socket_, -1));
   }
-  if (failure) return {false, *failure};
-  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || text.empty()) return {false, reason_of(status)};
-  return {text.front() == '+', text.substr(1)};
+  int status = 0;
+  while (process_ > 0 && waitpid(process_, &status, 0) < 0 && errno == EINTR) {
+  }
+  process_ = -1;
+  return status;
+}
+
+Outcome LimitedProcess::ask(std::string_view request) {
+  if (process_ < 0) return {false, "cannot start a process to evaluate Jsonnet"};
+  std::optional<Outcome> answer = send_message(socket_, true, request) ? receive_message(socket_) : std::nullopt;
+  return answer ? std::move(*answer) : Outcome{false, reason_of(stop())};
 }
 
 }  // namespace cli

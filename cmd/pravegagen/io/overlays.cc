@@ -2,7 +2,10 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
+#include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -81,18 +84,18 @@ std::vector<std::string> search_path(const Arguments& arguments) {
   return out;
 }
 
-Evaluation evaluate_program(const Import& program, const std::vector<jsonnet::Parameter>& parameters, const Arguments& arguments) {
+Outcome evaluate_program(const Import& program, const std::vector<jsonnet::Parameter>& parameters, const Arguments& arguments) {
   ImportFolders folders(search_path(arguments));
   folders.allow(folder_of(program.path));
   const auto import = [&](const std::string& folder, const std::string& name, Import& found) {
     return folders.import(folder, name, found);
   };
   const auto render = [&](std::string_view resources, std::string& text) { return render_resources(resources, arguments, text); };
-  pravegagen::jsonnet::Outcome outcome = pravegagen::jsonnet::evaluate(program.path, program.text, {import, render}, parameters);
-  return {outcome.ok, std::move(outcome.text)};
+  return jsonnet::evaluate(program.path, program.text, {import, render}, parameters);
 }
 
-Evaluation apply(std::string_view objects, const std::vector<pvg::Overlay>& overlays, const Arguments& arguments) {
+Outcome apply(const std::string& objects, const std::vector<pvg::Overlay>& overlays, const Arguments& arguments,
+              const jsonnet::Exchange& exchange) {
   ImportFolders folders(arguments.list("jpath"));
   std::vector<Import> programs;
   std::vector<std::string> names;
@@ -106,15 +109,37 @@ Evaluation apply(std::string_view objects, const std::vector<pvg::Overlay>& over
     return true;
   };
   const auto render = [&](std::string_view resources, std::string& text) { return render_resources(resources, arguments, text); };
-  jsonnet::Outcome outcome = jsonnet::apply_overlays(std::string(objects), names, {import, render});
-  return {outcome.ok, std::move(outcome.text)};
+  return jsonnet::apply_overlays(objects, names, {import, render}, exchange);
 }
+
+// Keeps the process of the latest overlays, because `explain --why` and `-o chart` apply them hundreds of times.
+class OverlayProcess {
+ public:
+  explicit OverlayProcess(const Arguments& arguments) : arguments_(arguments) {}
+
+  Outcome apply_to(std::string_view objects, const std::vector<pvg::Overlay>& overlays) {
+    const auto is_same = [](const pvg::Overlay& a, const pvg::Overlay& b) { return a.name == b.name && a.config == b.config; };
+    if (!process_ || !std::ranges::equal(overlays, overlays_, is_same)) {
+      overlays_ = overlays;
+      process_.emplace([&](const std::string& first, const auto& exchange) { return apply(first, overlays, arguments_, exchange); });
+    }
+    Outcome outcome = process_->ask(objects);
+    if (!outcome.ok) process_.reset();
+    return outcome;
+  }
+
+ private:
+  const Arguments& arguments_;
+  std::vector<pvg::Overlay> overlays_;
+  std::optional<LimitedProcess> process_;
+};
 
 }  // namespace
 
 pvg::OverlayFunction overlay_function(const Arguments& arguments) {
-  return [&arguments](std::string_view objects, const std::vector<pvg::Overlay>& overlays, std::string& answer) {
-    Evaluation outcome = run_limited([&] { return apply(objects, overlays, arguments); });
+  const auto process = std::make_shared<OverlayProcess>(arguments);
+  return [process](std::string_view objects, const std::vector<pvg::Overlay>& overlays, std::string& answer) {
+    Outcome outcome = process->apply_to(objects, overlays);
     answer = std::move(outcome.text);
     return outcome.ok;
   };
@@ -124,7 +149,9 @@ int print_jsonnet_value(const std::string& path, const Arguments& arguments) {
   const std::vector<jsonnet::Parameter> parameters = parameters_of(arguments);
   Import program;
   if (!read_program(path, program)) return io_failure(program.text);
-  const Evaluation outcome = run_limited([&] { return evaluate_program(program, parameters, arguments); });
+  LimitedProcess process(
+      [&](const auto& /*request*/, const auto& /*exchange*/) { return evaluate_program(program, parameters, arguments); });
+  const Outcome outcome = process.ask("");
   if (!outcome.ok) {
     print_note(outcome.text);
     return kInvalidInput;

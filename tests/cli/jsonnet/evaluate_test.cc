@@ -64,9 +64,18 @@ TEST(Jsonnet, OverlaysAreFunctionsOrObjects) {
     return true;
   };
   const Host host = {import, nullptr};
-  EXPECT_EQ(apply_overlays(R"({"a": {"b": 1, "d": 1}})", {"x", "it's"}, host).text,
-            "{\n  \"a\": {\n    \"b\": 2,\n    \"d\": 1\n  },\n  \"c\": 2\n}\n");
-  EXPECT_EQ(apply_overlays("{}", {"x", "y", "z"}, host).text, "z must be a function or an object, but its type is string");
+  std::vector<std::string> results;
+  // The number of maps exceeds the limit on stack frames.
+  const Exchange exchange = [&](const Outcome& result) -> std::optional<std::string> {
+    results.push_back(result.text);
+    if (results.size() == 600) return std::nullopt;
+    return R"({"a": {"d": )" + std::to_string(results.size()) + "}}";
+  };
+  EXPECT_TRUE(apply_overlays(R"({"a": {"b": 1, "d": 0.1}})", {"x", "it's"}, host, exchange).ok);
+  ASSERT_EQ(results.size(), 600U);
+  EXPECT_EQ(results.front(), R"({"a":{"b":2,"d":0.1},"c":2})");
+  EXPECT_EQ(results.back(), R"({"a":{"b":2,"d":599},"c":2})");
+  EXPECT_EQ(apply_overlays("{}", {"x", "y", "z"}, host, exchange).text, "z must be a function or an object, but its type is string");
 }
 
 }  // namespace
