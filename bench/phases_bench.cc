@@ -84,7 +84,7 @@ std::string render_by_phases(const std::vector<Source>& sources, Stopwatch& watc
   watch.lap();
   for_each_resource(program, [](auto& resource) { apply_defaults(resource, kMode); });
   watch.lap();
-  Graph graph = build_graph(resolve(program, links, platform, kMode));
+  Graph graph = build_graph(resolve(program, links, platform, kMode, {}));
   watch.lap();
   audit(graph, kMode, diagnostics);
   order(graph);

@@ -12,7 +12,7 @@
 
 namespace pvg {
 
-Run compile(DecodedInput input, const Compilation& compilation, Build when) {
+Run compile(DecodedInput input, const Compilation& compilation, Build when, std::string_view only_kind) {
   const bool fits = check_totals(input.program, input.config.spec, compilation.diagnostics);
   const BookieCounts counts = use_fewest_bookies(input);
   choose_zookeeper_image(input);
@@ -22,18 +22,21 @@ Run compile(DecodedInput input, const Compilation& compilation, Build when) {
   check_links(linked, compilation);
   apply_defaults(linked);
 
+  const bool is_trial = when == Build::trial;
+  const bool explains_input = !compilation.options.runs && !is_trial;
+  const bool is_allowed = when == Build::despite_rules || (when != Build::never && is_readable(compilation.diagnostics));
   Run run;
-  if (fits && (when == Build::despite_rules || (when == Build::if_valid && is_readable(compilation.diagnostics)))) {
-    run = build(resolve(std::move(linked)), compilation);
-    check_objects(run, compilation);
+  if (fits && is_allowed) {
+    run = build(resolve(std::move(linked), only_kind), compilation);
+    if (!is_trial) check_objects(run, compilation);
     run.before_overlays.reset();
     run.read_servers.reset();
     order(run.graph);
   } else {
-    if (!compilation.options.runs) check_valid_fields(linked, compilation);
+    if (explains_input) check_valid_fields(linked, compilation);
     static_cast<LinkedInput&>(run) = std::move(linked);
   }
-  if (!compilation.options.runs) protect_shared_settings(compilation.sources, compilation.options, compilation.diagnostics);
+  if (explains_input) protect_shared_settings(compilation.sources, compilation.options, compilation.diagnostics);
   restore_bookie_counts(counts, run);
   return run;
 }

@@ -9,10 +9,13 @@
 
 namespace pvg {
 
-// When the objects are built. `despite_rules` is for an input that runs already, although a newer rule rejects it.
-enum class Build : std::uint8_t { if_valid, despite_rules, never };
+// When the objects are built. `despite_rules` is for an input that runs already, although a newer rule rejects it. `trial` builds the same
+// objects as `if_valid`, but skips the checks whose only result is a diagnostic.
+enum class Build : std::uint8_t { if_valid, trial, despite_rules, never };
 
-[[nodiscard]] Run compile(DecodedInput input, const Compilation& compilation, Build when = Build::if_valid);
+// A trial can pass `only_kind` to get the partial model of that kind of custom resource.
+[[nodiscard]] Run compile(DecodedInput input, const Compilation& compilation, Build when = Build::if_valid,
+                          std::string_view only_kind = {});
 
 // Parses, decodes and compiles the sources from `begin` to `end`.
 [[nodiscard]] Run compile(const Compilation& compilation, std::size_t begin = 0, std::size_t end = SIZE_MAX);

@@ -11,8 +11,9 @@
 #include <vector>
 
 #include "catalog/secrets.h"
+#include "commands/overlay.h"
 #include "commands/trial.h"
-#include "compare/object_difference.h"
+#include "graph/write_node.h"
 #include "model/delta.h"
 #include "program/settings.h"
 #include "schema/unknown_field.h"
@@ -66,11 +67,11 @@ const Value* value_at(const Value& root, const FieldPath& path) {
   return at;
 }
 
-const ComparedObject* find_object(const std::vector<ComparedObject>& objects, const WhyQuery& question) {
-  const auto found = std::find_if(objects.begin(), objects.end(), [&](const ComparedObject& object) {
-    return kube::kind(object.node->object) == question.kind && kube::metadata(object.node->object).name == question.name;
+const Node* find_node(const Graph& graph, const WhyQuery& question) {
+  const auto found = std::ranges::find_if(graph.nodes, [&](const Node& node) {
+    return kube::kind(node.object) == question.kind && kube::metadata(node.object).name == question.name;
   });
-  return found == objects.end() ? nullptr : &*found;
+  return found == graph.nodes.end() ? nullptr : &*found;
 }
 
 // As the delta table writes places: names by slashes, items of lists by their names.
@@ -90,15 +91,24 @@ std::string slashed(const Value& root, const FieldPath& path) {
 
 enum class Seen : std::uint8_t { same, other, gone };
 
+// Returns whether a partial model determines the value. See ResolvedInput.
+bool is_in_partial_graph(const Node& node, const FieldPath& path, const Run& run, const CompileOptions& options) {
+  const bool follows_pods = node.role == Role::network_policy || node.role == Role::permission_binding || node.role >= Role::pod_monitor;
+  const bool includes_annotations = path.text() == "metadata" || path.text().starts_with("metadata.annotations");
+  const bool has_order = includes_annotations && (run.platform.tool == Tool::argocd || run.platform.tool == Tool::kpt);
+  return !follows_pods && !has_order && run.program.config_maps.empty() && overlays_of(run, options).empty();
+}
+
 // Compiles what has to do with the object's resource, with changes, and looks at the one value.
 class Trials {
  public:
-  Trials(const std::vector<Source>& sources, const CompileOptions& options, const Run& run, const Document* origin,
-         const WhyQuery& question, const Value& value)
+  Trials(const std::vector<Source>& sources, const CompileOptions& options, const Run& run, const Node& node, const WhyQuery& question,
+         const Value& value)
       : sources_(sources), options_(options), run_(run), question_(question), value_(value) {
+    if (is_in_partial_graph(node, question.path, run, options)) only_kind_ = node.origin->root.text_at("kind");
     const DocumentGroups groups = document_groups({&run});
     for (const Document* document : documents_of(run)) {
-      if (document == run.program.render_config || groups.at(document) == groups.at(origin)) documents_.push_back(document);
+      if (document == run.program.render_config || groups.at(document) == groups.at(node.origin)) documents_.push_back(document);
     }
   }
 
@@ -107,11 +117,15 @@ class Trials {
   // What becomes of the value when the document is changed so; nullopt when that does not compile.
   template <typename Change>
   [[nodiscard]] std::optional<Seen> seen(const Document* document, Change change) const {
-    const std::optional<Run> run = compiled_with(sources_, options_, run_, documents_, document, change);
+    std::optional<Run> run = compiled_with(sources_, options_, run_, documents_, document, change, only_kind_);
+    // Another custom resource can take over a ServiceAccount.
+    const bool can_be_elsewhere = run && run->is_partial && find_node(run->graph, question_) == nullptr;
+    if (can_be_elsewhere) run = compiled_with(sources_, options_, run_, documents_, document, change);
     if (!run) return std::nullopt;
-    const std::vector<ComparedObject> objects = compared_objects(run->graph);
-    const ComparedObject* object = find_object(objects, question_);
-    const Value* now = object == nullptr ? nullptr : value_at(object->tree, question_.path);
+    const Node* node = find_node(run->graph, question_);
+    if (node == nullptr) return Seen::gone;
+    const Value tree = tree_of(*node);
+    const Value* now = value_at(tree, question_.path);
     if (now == nullptr) return Seen::gone;
     return *now == value_ ? Seen::same : Seen::other;
   }
@@ -120,6 +134,7 @@ class Trials {
   const std::vector<Source>& sources_;
   const CompileOptions& options_;
   const Run& run_;
+  std::string_view only_kind_;
   const WhyQuery& question_;
   const Value& value_;
   std::vector<const Document*> documents_;
@@ -354,12 +369,10 @@ void report(std::string message, std::string hint, Diagnostics& diagnostics) {
 }
 
 // The object by its kind and name, or nothing with a diagnostic.
-const ComparedObject* asked_object(const std::vector<ComparedObject>& objects, const WhyQuery& question, Diagnostics& diagnostics) {
-  if (const ComparedObject* object = find_object(objects, question)) return object;
+const Node* asked_node(const Graph& graph, const WhyQuery& question, Diagnostics& diagnostics) {
+  if (const Node* node = find_node(graph, question)) return node;
   std::vector<std::string> names;
-  for (const ComparedObject& object : objects) {
-    names.push_back(std::string(kube::kind(object.node->object)) + "/" + kube::metadata(object.node->object).name);
-  }
+  for (const Node& node : graph.nodes) names.push_back(node_title(node));
   const std::string asked = std::string(question.kind) + "/" + std::string(question.name);
   const std::string_view near = nearest(asked, std::vector<std::string_view>(names.begin(), names.end()));
   report("the rendered manifests do not include " + asked,
@@ -382,20 +395,20 @@ CompileResult explain_why(const std::vector<Source>& sources, const CompileOptio
   const WhyQuery question{object.substr(0, slash), object.substr(slash + 1), *parsed};
   const Run run = compile({sources, options, result.diagnostics});
   if (!result.diagnostics.has_errors()) {
-    const std::vector<ComparedObject> objects = compared_objects(run.graph);
-    const ComparedObject* found = asked_object(objects, question, result.diagnostics);
-    const Value* value = found == nullptr ? nullptr : value_at(found->tree, question.path);
+    const Node* found = asked_node(run.graph, question, result.diagnostics);
+    const Value tree = found == nullptr ? Value() : tree_of(*found);
+    const Value* value = found == nullptr ? nullptr : value_at(tree, question.path);
     if (found != nullptr && value == nullptr) {
       report(std::string(object) + " has no field " + question.path.text(), "run `pravegagen render` to see its fields",
              result.diagnostics);
     } else if (value != nullptr) {
-      const Trials trials(sources, options, run, found->node->origin, question, *value);
-      const Value shown = SecretMasker().tree(found->tree);
+      const Trials trials(sources, options, run, *found, question, *value);
+      const Value shown = SecretMasker().tree(tree);
       const Value* masked = value_at(shown, question.path);
       Answer answer{masked == nullptr ? Value(kSecretMask) : *masked, written_causes(trials), unwritten_causes(trials, run), {}};
       drop_names(answer.written, !answer.unwritten.empty());
       if (run.mode == Mode::hardened) {
-        const std::string place = slashed(found->tree, question.path);
+        const std::string place = slashed(tree, question.path);
         for (const DeltaRow& row : delta_table()) {
           if (covers(row, question.kind, place)) answer.rows.push_back(&row);
         }

@@ -161,22 +161,23 @@ void apply_defaults(LinkedInput& input) {
   for_each_resource(input.program, [&](auto& resource) { apply_defaults(resource, input.mode); });
 }
 
-ResolvedInput resolve(LinkedInput input) {
-  Model model = resolve(input.program, input.links, input.platform, input.mode);
-  return {std::move(input), std::move(model)};
+ResolvedInput resolve(LinkedInput input, std::string_view only_kind) {
+  Model model = resolve(input.program, input.links, input.platform, input.mode, only_kind);
+  return {std::move(input), std::move(model), !only_kind.empty()};
 }
 
 Run build(ResolvedInput input, const Compilation& compilation) {
   Graph graph = build_graph(input.model);
   if (effective::omit_unused_lookups(graph, input.model)) graph = build_graph(input.model);
   Run run{std::move(input), std::move(graph), {}};
-  const std::optional<DeploymentSettings> settings = monitored_settings(run);
+  const std::optional<DeploymentSettings> settings = run.is_partial ? std::nullopt : monitored_settings(run);
   if (settings) add_monitoring(resolve_monitoring(run.program, run.links, run.platform, run.model, *settings), run.graph);
   if (run.mode == Mode::operators) {
     own_claims(owners_of(run), run.graph);
   } else {
     finish(run.platform, owners_of(run), foundations_of(run), run.graph);
   }
+  if (run.is_partial) return run;
   follow_workloads(run, false);
   if (!apply_overlays(run, compilation)) return run;
   for (BookieModel& bookies : run.model.bookkeeper) update_auto_recovery(bookies, run.graph);

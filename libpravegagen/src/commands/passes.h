@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "commands/commands.h"
@@ -38,6 +39,9 @@ struct LinkedInput : DecodedInput {
 
 struct ResolvedInput : LinkedInput {
   Model model;
+  // A partial model has one kind of custom resource. Its graph lacks everything that depends on other objects: NetworkPolicies, monitoring
+  // objects, the subjects of role bindings, the order for Argo CD and kpt, and the effect of overlays.
+  bool is_partial = false;
 };
 
 // The result of a compilation. Each command turns it into its output. The graph is complete only if there was no error.
@@ -57,7 +61,7 @@ struct Run : ResolvedInput {
 [[nodiscard]] DecodedInput decode(std::vector<Document> documents, const Compilation& compilation);
 [[nodiscard]] LinkedInput link(DecodedInput input, const Compilation& compilation);
 void apply_defaults(LinkedInput& input);
-[[nodiscard]] ResolvedInput resolve(LinkedInput input);
+[[nodiscard]] ResolvedInput resolve(LinkedInput input, std::string_view only_kind = {});
 [[nodiscard]] Run build(ResolvedInput input, const Compilation& compilation);
 
 }  // namespace pvg

@@ -1,5 +1,6 @@
 #include "commands/trial.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "resources/spec_access.h"
@@ -70,7 +71,7 @@ DocumentGroups document_groups(const std::vector<const Run*>& runs, const std::v
 
 std::optional<Run> compiled_with(const std::vector<Source>& sources, const CompileOptions& options, const Run& run,
                                  const std::vector<const Document*>& documents, const Document* changed,
-                                 const std::function<void(Value& root)>& change) {
+                                 const std::function<void(Value& root)>& change, std::string_view only_kind) {
   std::vector<Document> copies;
   for (const Document* document : documents) {
     copies.push_back(*document);
@@ -80,8 +81,9 @@ std::optional<Run> compiled_with(const std::vector<Source>& sources, const Compi
   same.mode = run.mode;
   Diagnostics unheard;
   const Compilation compilation{sources, same, unheard};
-  Run out = compile(decode(std::move(copies), compilation), compilation);
-  if (out.graph.nodes.empty()) return std::nullopt;
+  Run out = compile(decode(std::move(copies), compilation), compilation, Build::trial, only_kind);
+  const bool has_failed_overlay = std::ranges::count(unheard.all(), Code::bad_overlay, &Diagnostic::code) > 0;
+  if (out.graph.nodes.empty() || has_failed_overlay) return std::nullopt;
   return out;
 }
 

@@ -26,9 +26,9 @@ struct DocumentPair {
 using DocumentGroups = std::map<const Document*, std::size_t>;
 [[nodiscard]] DocumentGroups document_groups(const std::vector<const Run*>& runs, const std::vector<DocumentPair>& pairs = {});
 
-// Compiles some documents of a run, one of them changed; nothing when that cannot be done.
+// Compiles some documents of a run, one of them changed; nothing when that cannot be done. For `only_kind`, see compile().
 [[nodiscard]] std::optional<Run> compiled_with(const std::vector<Source>& sources, const CompileOptions& options, const Run& run,
                                                const std::vector<const Document*>& documents, const Document* changed,
-                                               const std::function<void(Value& root)>& change);
+                                               const std::function<void(Value& root)>& change, std::string_view only_kind = {});
 
 }  // namespace pvg

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <string_view>
 
 #include "resolve/derived_settings.h"
@@ -14,11 +15,26 @@ namespace pvg {
 
 namespace {
 
-Model resolve_operators(const Program& program) {
+// The custom resources that get a model.
+struct Selection {
+  std::span<const ZookeeperResource> zookeeper;
+  std::span<const BookkeeperResource> bookkeeper;
+  std::span<const PravegaResource> pravega;
+};
+
+Selection select_resources(const Program& program, std::string_view only_kind) {
+  Selection out;
+  if (only_kind.empty() || only_kind == "ZookeeperCluster") out.zookeeper = program.zookeeper;
+  if (only_kind.empty() || only_kind == "BookkeeperCluster") out.bookkeeper = program.bookkeeper;
+  if (only_kind.empty() || only_kind == "PravegaCluster") out.pravega = program.pravega;
+  return out;
+}
+
+Model resolve_operators(const Selection& selected) {
   Model model;
-  for (const ZookeeperResource& resource : program.zookeeper) model.zookeeper.push_back(resolve_zookeeper(resource));
-  for (const BookkeeperResource& resource : program.bookkeeper) model.bookkeeper.push_back(resolve_bookkeeper(resource));
-  for (const PravegaResource& resource : program.pravega) model.pravega.push_back(resolve_pravega(resource));
+  for (const ZookeeperResource& resource : selected.zookeeper) model.zookeeper.push_back(resolve_zookeeper(resource));
+  for (const BookkeeperResource& resource : selected.bookkeeper) model.bookkeeper.push_back(resolve_bookkeeper(resource));
+  for (const PravegaResource& resource : selected.pravega) model.pravega.push_back(resolve_pravega(resource));
   return model;
 }
 
@@ -50,31 +66,30 @@ void list_disposable_volumes(Model& model) {
   for_each_plugins(model, [](PluginsModel& plugins, WorkloadModel& workload) { workload.disposable_volumes.push_back(plugins.volume); });
 }
 
-Model resolve_hardened(const Program& program, const Links& links, const Platform& platform) {
+Model resolve_hardened(const Selection& selected, const Program& program, const Links& links, const Platform& platform) {
   Model model;
-  for (const ZookeeperResource& resource : program.zookeeper) {
+  for (const ZookeeperResource& resource : selected.zookeeper) {
     model.zookeeper.push_back(harden_zookeeper(resource, platform));
   }
-  for (std::size_t i = 0; i < program.bookkeeper.size(); ++i) {
+  for (std::size_t i = 0; i < selected.bookkeeper.size(); ++i) {
     for (BookieModel& set : harden_bookkeeper(program.bookkeeper[i], links.bookkeeper[i], program, platform)) {
       annotate_account(program.bookkeeper[i].spec.service_account_annotations, set.workload);
       model.bookkeeper.push_back(std::move(set));
     }
   }
-  for (std::size_t i = 0; i < program.pravega.size(); ++i) {
+  for (std::size_t i = 0; i < selected.pravega.size(); ++i) {
     model.pravega.push_back(harden_pravega(program.pravega[i], links.pravega[i], platform));
     const PravegaSpec& pravega = value_or_empty(program.pravega[i].spec.pravega);
     annotate_account(pravega.controller_service_account_annotations, model.pravega[i].controller.workload);
     annotate_account(pravega.segment_store_service_account_annotations, model.pravega[i].segment_store.workload);
   }
-  for (std::size_t i = 0; i < program.zookeeper.size(); ++i) {
+  for (std::size_t i = 0; i < selected.zookeeper.size(); ++i) {
     const ZookeeperPodPolicy& pod = value_or_empty(program.zookeeper[i].spec.pod);
     add_named_account(pod, model, model.zookeeper[i].workload);
     annotate_account(pod.service_account_annotations, model.zookeeper[i].workload);
   }
   list_disposable_volumes(model);
   hardened::size_init_containers(model);
-  resolve_policies(program, links, platform, model);
   return model;
 }
 
@@ -109,8 +124,10 @@ void resolve_variables(const Program& program, Model& model) {
 
 }  // namespace
 
-Model resolve(const Program& program, const Links& links, const Platform& platform, Mode mode) {
-  Model model = mode == Mode::operators ? resolve_operators(program) : resolve_hardened(program, links, platform);
+Model resolve(const Program& program, const Links& links, const Platform& platform, Mode mode, std::string_view only_kind) {
+  const Selection selected = select_resources(program, only_kind);
+  Model model = mode == Mode::operators ? resolve_operators(selected) : resolve_hardened(selected, program, links, platform);
+  if (mode == Mode::hardened && only_kind.empty()) resolve_policies(program, links, platform, model);
   if (!program.config_maps.empty()) resolve_variables(program, model);
   return model;
 }

@@ -2,6 +2,8 @@
 // default filled in.
 #pragma once
 
+#include <string_view>
+
 #include "model/model.h"
 #include "model/platform.h"
 #include "program/link.h"
@@ -10,7 +12,9 @@
 
 namespace pvg {
 
-[[nodiscard]] Model resolve(const Program& program, const Links& links, const Platform& platform, Mode mode);
+// If `only_kind` is set, the model covers only the custom resources of that kind, and has no NetworkPolicies. The program must then have
+// no ConfigMaps.
+[[nodiscard]] Model resolve(const Program& program, const Links& links, const Platform& platform, Mode mode, std::string_view only_kind);
 
 // Alerts contain the servers' effective settings, so they are resolved after the servers' objects are built.
 [[nodiscard]] MonitoringModel resolve_monitoring(const Program& program, const Links& links, const Platform& platform, const Model& model,

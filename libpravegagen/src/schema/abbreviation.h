@@ -26,13 +26,17 @@ inline std::vector<std::string> name_words(std::string_view name) {
   return words;
 }
 
+// Returns whether the text has the lowercase letters in this order, in either case.
+inline bool has_letters(std::string_view text, std::string_view letters) {
+  for (const char c : text) {
+    if (letters.starts_with(lower(c))) letters.remove_prefix(1);
+  }
+  return letters.empty();
+}
+
 // A short form starts with the word's first letter and keeps the order of the letters.
 inline bool is_short_form(std::string_view part, std::string_view word) {
-  if (part.size() < 2 || !word.starts_with(part.front())) return part == word;
-  for (const char c : word) {
-    if (part.starts_with(c)) part.remove_prefix(1);
-  }
-  return part.empty();
+  return part.size() < 2 || !word.starts_with(part.front()) ? part == word : has_letters(word, part);
 }
 
 // Returns the first candidate that has all words of the name, or else the first that has one more word. It is empty if there is none.
@@ -44,6 +48,8 @@ inline std::string_view expanded_name(std::string_view name, const std::vector<s
       if (name.size() * 2 >= candidate.size() && is_short_form(lower_case(name), lower_case(candidate))) return candidate;
       continue;
     }
+    // This test rejects most candidates without the cost of splitting them.
+    if (!std::ranges::all_of(parts, [&](const std::string& part) { return has_letters(candidate, part); })) continue;
     std::vector<std::string> words = name_words(candidate);
     const bool has_all = std::ranges::all_of(parts, [&](const std::string& part) {
       const auto found = std::ranges::find_if(words, [&](const std::string& word) { return is_short_form(part, word); });
