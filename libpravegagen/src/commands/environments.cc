@@ -21,11 +21,12 @@ bool is_about_unused_setting(const Diagnostic& one) {
 
 // The errors of an environment are reported when it is selected.
 std::vector<EnvironmentClaims> render_others(const std::vector<Source>& sources, const CompileOptions& options) {
+  const std::vector<Source> base = without_matrix(sources);
   std::vector<EnvironmentClaims> out;
   for (const MatrixEnvironment& environment : matrix_environments(sources)) {
     if (environment.name == options.environment) continue;
     Diagnostics ignored;
-    const std::vector<Source> changed = with_settings(sources, value_or_empty(environment.settings), ignored);
+    const std::vector<Source> changed = with_settings(base, value_or_empty(environment.settings), ignored);
     const Run run = compile({changed, options, ignored});
     out.push_back({value_or_empty(environment.name), claims_of(run.claimed_objects()), {}});
     for (const Diagnostic& one : ignored.all()) {

@@ -1,5 +1,6 @@
 #include "program/render_matrix.h"
 
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -89,6 +90,18 @@ std::vector<MatrixEnvironment> matrix_environments(const std::vector<Source>& so
   const std::vector<Document> matrices = matrices_in(sources, problems);
   if (matrices.empty()) return {};
   return environments_of(matrices.back(), sources[matrices.back().source], problems);
+}
+
+std::vector<Source> without_matrix(std::vector<Source> sources) {
+  Diagnostics ignored;
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    std::vector<Document> documents;
+    read_documents(sources[i], static_cast<std::uint32_t>(i), documents, ignored);
+    const auto matrices = std::erase_if(documents, [](const Document& document) { return is_render_matrix(document.root); });
+    if (matrices > 0 && documents.empty()) sources[i].text = std::string();
+    sources[i].parsed = std::make_shared<const std::vector<Document>>(std::move(documents));
+  }
+  return sources;
 }
 
 std::vector<MatrixEnvironment> read_render_matrix(const Source& source, Diagnostics& diagnostics) {

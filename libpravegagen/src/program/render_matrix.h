@@ -31,6 +31,9 @@ const Table& table_of<RenderMatrixSpec>();
 // Returns the environments of the RenderMatrix in the sources, or none if it is missing or invalid.
 [[nodiscard]] std::vector<MatrixEnvironment> matrix_environments(const std::vector<Source>& sources);
 
+// Parses valid sources once and omits the RenderMatrix, so that the time to compile one environment does not grow with their number.
+[[nodiscard]] std::vector<Source> without_matrix(std::vector<Source> sources);
+
 // Returns the settings of the named environment of the RenderMatrix in the sources. `first_source` is the index of the first source in
 // diagnostics. If the sources have no RenderMatrix, it returns `fallback`, or reports an error if that is null.
 [[nodiscard]] TextList environment_settings(const std::vector<Source>& sources, std::size_t first_source, const std::string& name,

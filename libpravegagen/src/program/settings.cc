@@ -184,6 +184,16 @@ bool apply(const Setting& setting, std::size_t settings_begin, std::vector<Docum
   return found;
 }
 
+void read_own_text(const Source& source, std::uint32_t index, std::vector<Document>& documents, Diagnostics& diagnostics) {
+  if (source.parsed) {
+    documents.insert(documents.end(), source.parsed->begin(), source.parsed->end());
+  } else if (source.has_settings()) {
+    read_documents({source.name, source.text.substr(0, source.settings_begin - 1)}, index, documents, diagnostics);
+  } else {
+    read_documents(source, index, documents, diagnostics);
+  }
+}
+
 }  // namespace
 
 std::vector<Source> with_settings(std::vector<Source> sources, const std::vector<std::string>& settings, Diagnostics& diagnostics) {
@@ -198,7 +208,7 @@ std::vector<Source> with_settings(std::vector<Source> sources, const std::vector
   bool complete = true;
   for (std::size_t i = 0; i < sources.size(); ++i) {
     Diagnostics problems;
-    read_documents(sources[i], 0, documents[i], problems);
+    read_own_text(sources[i], 0, documents[i], problems);
     if (!problems.has_errors()) continue;
     documents[i].clear();
     complete = false;
@@ -234,9 +244,9 @@ std::vector<Source> with_settings(std::vector<Source> sources, const std::vector
 }
 
 void read_with_settings(const Source& source, std::uint32_t index, std::vector<Document>& documents, Diagnostics& diagnostics) {
-  if (!source.has_settings()) return read_documents(source, index, documents, diagnostics);
+  if (!source.has_settings()) return read_own_text(source, index, documents, diagnostics);
   std::vector<Document> own;
-  read_documents({source.name, source.text.substr(0, source.settings_begin - 1)}, index, own, diagnostics);
+  read_own_text(source, index, own, diagnostics);
   // What is wrong with a setting was said when it was added.
   Diagnostics unheard;
   std::size_t offset = 0;

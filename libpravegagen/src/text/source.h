@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,8 @@ struct Span {
   friend bool operator==(const Span&, const Span&) = default;
 };
 
+struct Document;
+
 // One input: the name is what the user called it ("cluster.yaml", "<stdin>"), the text its bytes, unchanged.
 struct Source {
   std::string name;
@@ -27,6 +30,8 @@ struct Source {
   std::size_t settings_begin = 0;
   std::uint32_t settings_source = 0;
   bool makes_config = false;  // of the source of nothing but settings: no RenderConfig of the input takes them
+  // If this is set, program/settings.h uses these documents and does not parse the text again.
+  std::shared_ptr<const std::vector<Document>> parsed = {};
 
   [[nodiscard]] bool has_settings() const { return settings_begin != 0; }
   [[nodiscard]] bool is_in_settings(Span span) const { return has_settings() && span.begin >= settings_begin; }
