@@ -6,6 +6,7 @@
 #include "commands/overlay.h"
 #include "commands/previous_manifests.h"
 #include "compare/object_shapes.h"
+#include "graph/object_view.h"
 #include "guard/permits.h"
 #include "health/live_query.h"
 #include "health/live_state.h"
@@ -13,6 +14,8 @@
 #include "plan/bookie_heirs.h"
 #include "plan/live_claims.h"
 #include "plan/restart.h"
+#include "resources/limits.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -147,6 +150,18 @@ std::vector<ComparedObject> previous_input_objects(const PreviousState& state) {
   return out;
 }
 
+// Plans have work for each replica, so a mistyped count would exhaust the memory.
+void check_replica_limit(const std::vector<ComparedObject>& objects, Diagnostics& diagnostics) {
+  for (const ComparedObject& object : objects) {
+    if (!exceeds_replica_limit(object.tree)) continue;
+    Diagnostic problem;
+    problem.code = Code::too_large;
+    problem.message = concat({"the current ", title_of(object), " exceeds the limit of ", std::to_string(limits::kReplicas), " replicas"});
+    problem.hint = "set its spec.replicas to the number of pods that exist, in the previous manifests or with `kubectl scale`";
+    diagnostics.add(std::move(problem));
+  }
+}
+
 }  // namespace
 
 bool compile_despite_rules(DecodedInput input, const Compilation& compilation, Run& run) {
@@ -188,6 +203,7 @@ PreviousState live_state(std::vector<ComparedObject> objects, std::vector<Compar
     if (!live.namespace_.empty()) set_namespace(live.namespace_, *list);
   }
   restore_installed_counts(state);
+  check_replica_limit(state.before, diagnostics);
   accept_live_claims(state.before, state.after, LiveState(state.context), state.notes);
   state.manager = find_manager(state.before, state.after);
   keep_owners(state.before, state.after);
@@ -209,6 +225,7 @@ PreviousState previous_state(const std::vector<Source>& sources, std::size_t new
     return live_state(std::move(objects), std::move(state.after), options, diagnostics);
   }
   if (sources.size() > new_count) read_previous_files(sources, new_count, now, options, state, diagnostics);
+  check_replica_limit(state.before, diagnostics);
   state.replaced_bookies = replaced_bookies(state.before, state.after, LiveState(state.context));
   return state;
 }

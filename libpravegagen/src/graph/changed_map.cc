@@ -9,6 +9,7 @@
 #include "graph/object_map.h"
 #include "graph/object_view.h"
 #include "graph/write_node.h"
+#include "resources/limits.h"
 
 namespace pvg {
 
@@ -55,7 +56,9 @@ void collect(const Value& value, ObjectPlace& place, const std::vector<ObjectPla
   }
   if (is_meant_as_object(value)) {
     const std::string missing = missing_in(value);
-    if (missing.empty()) {
+    if (exceeds_replica_limit(value)) {
+      problems.push_back({where + " exceeds the limit of " + std::to_string(limits::kReplicas) + " replicas", "reduce its spec.replicas"});
+    } else if (missing.empty()) {
       objects.emplace(place, &value);
     } else {
       problems.push_back({where + " is not a valid Kubernetes object: it has no " + missing, other_place(place, known)});

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "resources/limits.h"
+
 namespace pvg {
 
 namespace {
@@ -104,6 +106,12 @@ kube::Object object_view(const Value& object) {
   if (is(static_cast<const kube::Secret*>(nullptr))) return kube::Secret{read_metadata(object), texts_at(object, "stringData")};
   if (is(static_cast<const kube::Job*>(nullptr))) return kube::Job{read_metadata(object), {}, {}, pod_of(at(object, "spec"))};
   return kube::OtherObject{std::string(version), std::string(kind), read_metadata(object), Value()};
+}
+
+bool exceeds_replica_limit(const Value& object) {
+  const std::string_view kind = object.text_at("kind");
+  const Value& replicas = at(object, {"spec", "replicas"});
+  return (kind == "StatefulSet" || kind == "Deployment") && replicas.kind() == Kind::integer && replicas.integer() > limits::kReplicas;
 }
 
 }  // namespace pvg

@@ -9,4 +9,7 @@ namespace pvg {
 
 [[nodiscard]] kube::Object object_view(const Value& object);
 
+// Returns whether the object is a StatefulSet or Deployment with more than limits::kReplicas replicas.
+[[nodiscard]] bool exceeds_replica_limit(const Value& object);
+
 }  // namespace pvg
