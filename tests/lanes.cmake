@@ -131,7 +131,7 @@ lane_test(graph NEEDS browser COMMAND ${python} tests/integrations/graph/run.py 
 lane_test(plan-page NEEDS node browser COMMAND node --test-reporter spec tests/integrations/graph/plan-page.test.js ${tool})
 
 lane(performance pull-requests "How time and memory grow with the input")
-lane_test(growth ALONE COMMAND ${python} bench/growth 100 ${tool})
+lane_test(growth ALONE COMMAND ${python} bench/growth ${tool})
 lane_test(crowded-namespace COMMAND ${python} ${pytest} -s tests/simulation/test_crowded_namespace.py)
 
 set(operator ${python} ${pytest} -s tests/e2e/control-plane/test_operator.py)
@@ -205,7 +205,6 @@ lane_test(release-files PLAIN_GO NEEDS root servers COMMAND sh -c "scripts/relea
 
 lane(benchmarks weekly "The benchmarks of the library, the packages and the operator")
 lane_test(benchmarks ALONE COMMAND ${python} bench/run)
-lane_test(growth-long ALONE COMMAND ${python} bench/growth 1000 ${tool})
 lane_test(launcher-benchmarks ALONE NEEDS python node COMMAND bench/launchers ${tool})
 lane_test(go-benchmarks ALONE PLAIN_GO NEEDS go library COMMAND tests/api/go-module/run.sh ${tool} --bench)
 lane_test(operator-scale ALONE PLAIN_GO NEEDS ${plane_needs} COMMAND ${operator}::test_benchmark)

@@ -384,6 +384,20 @@ CompileResult plan_change(const std::vector<Source>& sources, std::size_t new_co
   return result;
 }
 
+Diagnostics plan_problems(const std::vector<Source>& sources, std::size_t new_count, const CompileOptions& options) {
+  Diagnostics out;
+  const Run now = compile({sources, options, out}, 0, new_count);
+  PreviousState state;
+  if (!out.has_errors()) state = previous_state(sources, new_count, OldState::resources, now, options, out);
+  if (!out.has_errors()) {
+    Plan plan{filled_differences(state.before, state.after)};
+    complete_plan(sources, options, now, OldState::resources, state, plan, out);
+    report_blockers(plan.stages, out);
+  }
+  finalize_diagnostics(options, out);
+  return out;
+}
+
 Stages teardown_stages(const Run& run, std::vector<ComparedObject>* live, const CompileOptions& options, TeardownScope scope,
                        Diagnostics& diagnostics) {
   std::vector<ComparedObject> none;

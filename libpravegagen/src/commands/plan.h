@@ -22,6 +22,9 @@ struct Plan {
 void complete_plan(const std::vector<Source>& sources, const CompileOptions& options, const Run& now, OldState old, PreviousState& state,
                    Plan& plan, Diagnostics& diagnostics);
 
+// Returns the diagnostics of a plan from the previous input, with each blocker as an error.
+[[nodiscard]] Diagnostics plan_problems(const std::vector<Source>& sources, std::size_t new_count, const CompileOptions& options);
+
 // `live` is null for a plan without access to the cluster. The plan is usable unless this adds an error to `diagnostics`.
 [[nodiscard]] Stages teardown_stages(const Run& run, std::vector<ComparedObject>* live, const CompileOptions& options, TeardownScope scope,
                                      Diagnostics& diagnostics);

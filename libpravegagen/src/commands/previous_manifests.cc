@@ -1,6 +1,7 @@
 #include "commands/previous_manifests.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -51,21 +52,38 @@ bool is_generated(const ComparedObject& object, const std::set<ClusterName>& clu
 }
 
 // A ZookeeperCluster renders the ServiceAccount that it names, so that object can have any name.
-bool is_ensemble_account(const ComparedObject& object, const std::vector<ComparedObject>& manifests) {
-  if (object.kind != "ServiceAccount" || object.name == "default" || !metadata_text(object.tree, "uid").empty()) return false;
-  return std::ranges::any_of(manifests, [&](const ComparedObject& set) {
-    return set.namespace_ == object.namespace_ && at(set.tree, {"spec", "template", "spec"}).text_at("serviceAccountName") == object.name &&
-           cluster_of(set).kind == "ZookeeperCluster";
-  });
-}
+class EnsembleAccounts {
+ public:
+  explicit EnsembleAccounts(const std::vector<ComparedObject>& manifests) {
+    for (const ComparedObject& set : manifests) {
+      const std::string_view account = at(set.tree, {"spec", "template", "spec"}).text_at("serviceAccountName");
+      if (!account.empty() && account != "default" && cluster_of(set).kind == "ZookeeperCluster") names_.emplace(set.namespace_, account);
+    }
+  }
+
+  [[nodiscard]] bool contains(const ComparedObject& object) const {
+    const bool is_rendered_account = object.kind == "ServiceAccount" && metadata_text(object.tree, "uid").empty();
+    return is_rendered_account && names_.contains({object.namespace_, object.name});
+  }
+
+ private:
+  std::set<std::pair<std::string, std::string>> names_;
+};
 
 // The manifests can repeat a ConfigMap of the input, with its namespace filled in.
-bool is_same_config_map(const Value& one, const Value& other) {
-  const std::string_view first = metadata_text(one, "namespace");
-  const std::string_view second = metadata_text(other, "namespace");
-  return one.text_at("kind") == "ConfigMap" && metadata_text(one, "name") == metadata_text(other, "name") &&
-         (first == second || first.empty() || second.empty());
-}
+class SeenConfigMaps {
+ public:
+  // Returns false if the ConfigMap repeats an earlier one.
+  bool add(const Value& config_map) {
+    std::set<std::string>& namespaces = namespaces_by_name_[std::string(metadata_text(config_map, "name"))];
+    const std::string_view namespace_ = metadata_text(config_map, "namespace");
+    const bool matches_open_namespace = namespaces.contains("") || (namespace_.empty() && !namespaces.empty());
+    return !matches_open_namespace && namespaces.emplace(namespace_).second;
+  }
+
+ private:
+  std::map<std::string, std::set<std::string>> namespaces_by_name_;
+};
 
 void move_to_namespace(const std::string& namespace_, ComparedObject& object) {
   if (has_no_namespace(object)) return;
@@ -131,11 +149,11 @@ PreviousFiles sort_previous_files(const std::vector<Source>& sources, std::size_
   if (std::ranges::none_of(documents, is_rendered_server, &Document::root)) return {};
   out.has_resources = std::ranges::any_of(documents, is_cluster_resource, &Document::root);
   std::vector<Document> objects;
+  SeenConfigMaps config_maps;
   for (Document& document : documents) {
     const bool is_input = is_our_resource(document.root);
-    const auto is_copy = [&](const Document& other) { return is_same_config_map(other.root, document.root); };
     const bool is_config_map = out.has_resources && document.root.text_at("kind") == "ConfigMap";
-    if (is_input || (is_config_map && std::ranges::none_of(out.input, is_copy))) out.input.push_back(document);
+    if (is_input || (is_config_map && config_maps.add(document.root))) out.input.push_back(document);
     if (!is_input) objects.push_back(std::move(document));
   }
   out.manifests = live_objects(objects, out.problems);
@@ -172,12 +190,13 @@ void use_manifests(std::vector<ComparedObject> manifests, const Run& now, const 
   const ObjectIndex recompiled(state.recompiled);
   const std::vector<ComparedObject> compiled = before;
   const ObjectIndex kept(compiled);
+  const EnsembleAccounts accounts(manifests);
   for (const ComparedObject& object : manifests) {
     const ComparedObject* same = desired.find(object);
     if (kept.find(object) != nullptr) continue;
     // The files can also contain the user's own objects.
     const bool is_ours = same != nullptr || recompiled.find(object) != nullptr || is_generated(object, names) ||
-                         ownership.of(object) == Standing::own || is_ensemble_account(object, manifests);
+                         ownership.of(object) == Standing::own || accounts.contains(object);
     if (!is_ours) {
       if (object.kind == "ConfigMap") state.context.push_back(object);
       continue;

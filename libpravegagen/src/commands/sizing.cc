@@ -5,6 +5,7 @@
 #include "catalog/masked_diagnostics.h"
 #include "catalog/secrets.h"
 #include "commands/compile.h"
+#include "commands/plan.h"
 #include "commands/tree_text.h"
 #include "effective/rendered_servers.h"
 #include "effective/secret_references.h"
@@ -28,10 +29,9 @@ std::string rejection_of(const TextList& settings, const std::vector<Source>& so
   std::vector<Source> sides = with_settings(sources, settings, ignored);
   const std::size_t new_count = sides.size();
   sides.insert(sides.end(), sources.begin(), sources.end());
-  std::size_t blockers = 0;
-  const CompileResult plan = plan_change(sides, new_count, OldState::resources, options, OutputFormat::script, blockers);
-  const auto error = std::ranges::find(plan.diagnostics.all(), Severity::error, &Diagnostic::severity);
-  return error == plan.diagnostics.all().end() ? "" : concat({masked_message(error->message), " [", code_text(error->code), "]"});
+  const Diagnostics problems = plan_problems(sides, new_count, options);
+  const auto error = std::ranges::find(problems.all(), Severity::error, &Diagnostic::severity);
+  return error == problems.all().end() ? "" : concat({masked_message(error->message), " [", code_text(error->code), "]"});
 }
 
 // Returns the values of a server's properties, which include the paths of the files that it reads.

@@ -35,23 +35,29 @@ std::vector<Way> ways(std::int32_t bookies, std::int32_t enough, RackLoss loss) 
 // The smallest loss with which the racks so far reach each sum.
 using Costs = std::map<std::int32_t, std::int32_t>;
 
-void extend(const Costs& from, const Way& way, std::int32_t value, RackLoss loss, Costs& to) {
+// All sums below `lowest` are treated alike.
+void extend(const Costs& from, const Way& way, std::int32_t value, std::int32_t lowest, RackLoss loss, Costs& to) {
   for (const auto& [sum, spent] : from) {
     if (spent + way.cost > loss.count) continue;
-    std::int32_t& slot = to.try_emplace(sum + value, spent + way.cost).first->second;
+    std::int32_t& slot = to.try_emplace(std::max(sum + value, lowest), spent + way.cost).first->second;
     slot = std::min(slot, spent + way.cost);
   }
 }
 
-// Returns the fewest bookies that a loss can leave, if at most `most` of each rack count.
+// Returns the fewest bookies that a loss can leave, if at most `most` of each rack count. The worst loss of whole racks takes the largest
+// ones. The worst loss of single bookies empties the smallest racks, because they have the fewest bookies that do not count.
 std::int32_t least(const Racks& racks, RackLoss loss, std::int32_t most) {
-  Costs best = {{0, 0}};
-  for (const std::int32_t bookies : racks.bookies) {
-    Costs next;
-    for (const Way& way : ways(bookies, most, loss)) extend(best, way, std::min(bookies - way.lost, most), loss, next);
-    best = std::move(next);
+  std::vector<std::int32_t> sizes = racks.bookies;
+  std::ranges::sort(sizes);
+  if (loss.whole) std::ranges::reverse(sizes);
+  std::int32_t left = 0;
+  std::int32_t to_lose = loss.count;
+  for (const std::int32_t bookies : sizes) {
+    const std::int32_t lost = loss.whole && to_lose > 0 ? bookies : std::min(bookies, to_lose);
+    to_lose -= loss.whole ? std::min(to_lose, 1) : lost;
+    left += std::min(bookies - lost, most);
   }
-  return best.begin()->first;
+  return left;
 }
 
 }  // namespace
@@ -68,6 +74,8 @@ std::int32_t ensemble_left(const Racks& racks, RackLoss loss) { return least(rac
 std::int32_t irreplaceable(const Racks& racks, RackLoss loss) {
   const std::int32_t members = racks.ledgers.ensemble;
   if (members > std::accumulate(racks.bookies.begin(), racks.bookies.end(), 0)) return 0;
+  const bool has_spare_rack_for_each_member = racks_left(racks, loss) >= 2 * members;
+  if (has_spare_rack_for_each_member) return 0;
   const std::int32_t most = most_of_a_rack(racks.ledgers);
   std::vector<Costs> best(static_cast<std::size_t>(members) + 1);  // By the number of members in the racks so far.
   best[0][0] = 0;
@@ -77,7 +85,7 @@ std::int32_t irreplaceable(const Racks& racks, RackLoss loss) {
       const auto placed = static_cast<std::size_t>(m);
       for (const Way& way : ways(n, std::max(m, 1), loss)) {
         const std::int32_t value = std::max(0, way.lost + m - n) - (m == 0 && way.lost < n ? 1 : 0);
-        for (std::size_t i = 0; i + placed < best.size(); ++i) extend(best[i], way, value, loss, next[i + placed]);
+        for (std::size_t i = 0; i + placed < best.size(); ++i) extend(best[i], way, value, -members, loss, next[i + placed]);
       }
     }
     best = std::move(next);
