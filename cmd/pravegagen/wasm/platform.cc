@@ -23,9 +23,9 @@ std::vector<const ErrorHandler*> error_handlers;
 }  // namespace
 
 void require_native_build(std::string_view feature, std::string_view alternative) {
-  throw UsageError(std::string(feature) + " requires the native build of pravegagen; this is the WebAssembly build from pip or npm\n" +
-                   "    hint: install the native build (see \"Installation\" in the manual)" + (alternative.empty() ? "" : ", or ") +
-                   std::string(alternative));
+  throw UsageError(std::string(feature) + " requires the native build of pravegagen; this is the portable build\n" +
+                   "    hint: install the native build, such as the Linux wheel of a release (see \"Installation\" in the manual)" +
+                   (alternative.empty() ? "" : ", or ") + std::string(alternative));
 }
 
 void prepare_process() {
