@@ -23,13 +23,39 @@ echo '{apiVersion: "zookeeper.pravega.io/v1beta1", kind: "ZookeeperCluster", met
 prints zk ./static jsonnet input.jsonnet
 renders qemu-aarch64-static "$dist"/pravegagen-*-linux-arm64
 
-python3 -m venv pip && pip/bin/pip install --quiet --disable-pip-version-check "$dist"/*.whl
-renders pip/bin/pravegagen
-npm install --silent --global --prefix npm "$dist"/pravegagen-[0-9]*.tgz
-renders npm/bin/pravegagen
-# The Python package loads the release's WebAssembly module.
-cmp "$dist"/*.wasm "$(find pip -name pravegagen.wasm)"
-pip/bin/python -c 'import pravegagen, sys; sys.stdout.write(pravegagen.render_text(sys.stdin.read()).text)' <input.yaml | cmp - expected.yaml
+# Usage: check_packages WHEEL NPM_PACKAGE. Installs them in the directories pip and npm, and checks both commands and both libraries.
+check_packages() {
+  rm -rf pip npm
+  python3 -m venv pip
+  pip/bin/pip install --quiet --disable-pip-version-check "$1"
+  npm install --silent --global --prefix npm "$2"
+  renders pip/bin/pravegagen
+  renders npm/bin/pravegagen
+  cmp "$dist"/*.wasm pip/lib/*/site-packages/pravegagen/pravegagen.wasm
+  cmp "$dist"/*.wasm npm/lib/node_modules/pravegagen/go/pravegagen.wasm
+  pip/bin/python -c 'import pravegagen, sys; sys.stdout.write(pravegagen.render_text(sys.stdin.read()).text)' <input.yaml | cmp - expected.yaml
+  (cd npm/lib && node --input-type=module -e 'import "pravegagen"')
+}
+
+# Usage: check_native ARCHITECTURE PIP_PREFIX NPM_PREFIX. The installed commands must be the static binary, with its license notices.
+check_native() {
+  cmp "$dist"/pravegagen-*-linux-"$1" "$2/bin/pravegagen"
+  cmp "$dist"/pravegagen-*-linux-"$1" "$3/bin/pravegagen"
+  cmp "$dist/LICENSES.txt" "$(find "$2" -path '*/pravegagen-*.dist-info/licenses/LICENSES.txt')"
+  cmp "$dist/LICENSES.txt" "$3/lib/node_modules/pravegagen/LICENSES.txt"
+}
+
+version=$(./static --version | sed -n 's/^pravegagen \([0-9.]*\).*/\1/p')
+check_packages "$dist"/*-any.whl "$dist/pravegagen-$version.tgz"
+check_packages "$dist"/*_x86_64.whl "$dist"/*-linux-amd64.tgz
+check_native amd64 pip npm
+prints zk pip/bin/pravegagen jsonnet input.jsonnet
+prints zk npm/bin/pravegagen jsonnet input.jsonnet
+pip/bin/pip install --quiet --disable-pip-version-check --no-deps --platform manylinux_2_17_aarch64 --target pip-arm64 "$dist"/*_aarch64.whl
+# npm installs a package for another CPU only with --force.
+npm install --silent --global --force --prefix npm-arm64 "$dist"/*-linux-arm64.tgz
+jq -e '[.os, .cpu] == [["linux"], ["arm64"]]' npm-arm64/lib/node_modules/pravegagen/package.json >/dev/null
+check_native arm64 pip-arm64 npm-arm64
 
 apt-get install --simulate "$dist"/*_amd64.deb >/dev/null
 for package in "$dist"/*_amd64.deb; do dpkg-deb --extract "$package" debian; done

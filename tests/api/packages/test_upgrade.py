@@ -1,4 +1,8 @@
-"""Tests that the upgrade commands of docs/packaging.md replace an installation of a released commit with the checked-out commit."""
+"""Tests that the upgrade steps of docs/packaging.md replace an installation of a released commit with the checked-out commit.
+
+The new version comes from a git URL, from the portable packages or from the Linux packages, which contain the build's native command.
+"""
+import filecmp
 import os
 import pathlib
 import re
@@ -31,29 +35,53 @@ def publish(repository, commit):
     run(*git, "update-ref", "HEAD", run(*git, "commit-tree", "-m", commit, run("git", "-C", ROOT, "rev-parse", f"{commit}^{{tree}}")))
 
 
+@pytest.fixture(scope="module")
+def packages(pravegagen, tmp_path_factory):
+    """Returns the path of each package by its kind and suffix."""
+    work = tmp_path_factory.mktemp("packages")
+    architecture = run("dpkg", "--print-architecture")
+    (work / "LICENSES.txt").touch()
+    run(ROOT / "scripts/language-packages", work, f"{architecture}={pravegagen.copy_into(work)}")
+    return {("native" if "linux" in path.name else "portable", path.suffix): path for path in work.glob("pravegagen-*")}
+
+
 @pytest.fixture(scope="module", params=["pip", "pipx", "npm"])
-def upgraded(request, tmp_path_factory):
+def installer(request):
+    return request.param
+
+
+@pytest.fixture(scope="module", params=["git", "portable", "native"])
+def source(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def upgraded(installer, source, packages, tmp_path_factory):
     """Returns the directory of an upgraded installation, and its environment."""
-    work = tmp_path_factory.mktemp(request.param)
+    work = tmp_path_factory.mktemp(installer)
     repository, prefix = work / "repository", work / "prefix"
     run("git", "init", "--quiet", "--bare", repository)
     (repository / "objects/info/alternates").write_text(run("git", "-C", ROOT, "rev-parse", "--path-format=absolute", "--git-path", "objects"))
     # Debian's pipx rejects a URL without a host name.
-    url = f"git+file://{'localhost' if request.param == 'pipx' else ''}{repository}"
-    environment = {**os.environ, "PATH": f"{prefix}/bin:{os.environ['PATH']}", "XDG_CACHE_HOME": str(work / "cache"),
+    url = f"git+file://{'localhost' if installer == 'pipx' else ''}{repository}"
+    environment = {**os.environ, "PATH": f"{prefix}/bin:{os.environ['PATH']}", "XDG_CACHE_HOME": str(tmp_path_factory.getbasetemp() / "cache"),
                    "PIPX_HOME": str(prefix), "PIPX_BIN_DIR": str(prefix / "bin"), "npm_config_prefix": str(prefix)}
-    if request.param == "pip":
+    if installer == "pip":
         run("python3", "-m", "venv", prefix)
 
     publish(repository, LATEST)
-    options = {"pip": [], "pipx": ["--python", "python3.15"], "npm": ["--global", "--install-links"]}
-    run(request.param, "install", *options[request.param], url, cwd=work, env=environment)
+    install = [installer, "install", *{"pip": [], "pipx": ["--python", "python3.15"], "npm": ["--global", "--install-links"]}[installer]]
+    run(*install, url, cwd=work, env=environment)
     assert run(prefix / "bin/pravegagen", "--version", env=environment) == "pravegagen " + "".join(version_in(LATEST))
 
-    publish(repository, "HEAD")
-    section = (ROOT / "docs/packaging.md").read_text().split("\n## Upgrade\n")[1].split("\n## ")[0]
-    (command,) = re.findall(rf"(?m)^{request.param} \S.* \S*pravegagen$", section)
-    run(*shlex.split(command.replace(MANUAL_URL, url)), cwd=work, env=environment)
+    if source == "git":
+        publish(repository, "HEAD")
+        section = (ROOT / "docs/packaging.md").read_text().split("\n## Upgrade\n")[1].split("\n## ")[0]
+        (command,) = re.findall(rf"(?m)^{installer} \S.* \S*pravegagen$", section)
+        upgrade = shlex.split(command.replace(MANUAL_URL, url))
+    else:
+        upgrade = [*install, *(["--force"] if installer == "pipx" else []), packages[source, ".tgz" if installer == "npm" else ".whl"]]
+    run(*upgrade, cwd=work, env=environment)
     return prefix, environment
 
 
@@ -63,13 +91,24 @@ def test_package_has_the_new_version(upgraded):
     assert re.search(r'(?im)^ *"?version"?: "?([\d.]+)', metadata.read_text())[1] == version_in("HEAD")[0] != version_in(LATEST)[0]
 
 
-@pytest.mark.parametrize("module", ["go/pravegagen.wasm", "bindings/pravegagen-cli.wasm"])
-def test_module_is_replaced(upgraded, module):
+def test_modules_are_replaced(upgraded, source):
     prefix, _ = upgraded
-    (installed,) = prefix.rglob(pathlib.Path(module).name)
-    assert installed.read_bytes() == committed("HEAD", module)
+    for module in ["go/pravegagen.wasm", *([] if source == "native" else ["bindings/pravegagen-cli.wasm"])]:
+        (installed,) = prefix.rglob(pathlib.Path(module).name)
+        assert installed.read_bytes() == (committed("HEAD", module) if source == "git" else (ROOT / module).read_bytes())
+
+
+def test_only_a_linux_package_installs_the_native_command(upgraded, source, pravegagen):
+    prefix, _ = upgraded
+    assert filecmp.cmp(prefix / "bin/pravegagen", pravegagen, shallow=False) == (source == "native")
 
 
 def test_command_shows_the_new_version(upgraded):
     prefix, environment = upgraded
     assert run(prefix / "bin/pravegagen", "--version", env=environment) == "pravegagen " + "".join(version_in("HEAD"))
+
+
+def test_command_renders_the_quickstart(upgraded, pravegagen):
+    prefix, environment = upgraded
+    render = ("render", ROOT / "examples/quickstart.yaml")
+    assert run(prefix / "bin/pravegagen", *render, cwd=prefix, env=environment) == run(pravegagen, *render)
