@@ -97,8 +97,12 @@ def main() -> int:
         pass
     os.close(descriptor)
     keep_compiled()
+    # These settings halve the time that the first run spends on compiling. The slower code is noticeable only with hundreds of deployments.
+    config = wasmtime.Config()
+    config.cranelift_opt_level = "none"
+    config.cranelift_flag_set("regalloc_algorithm", "single_pass")
     try:
-        engine, module = compile_module("pravegagen-cli.wasm")
+        engine, module = compile_module("pravegagen-cli.wasm", config)
         store, number = wasmtime.Store(engine), wasmtime.ValType.i32()
         call = wasmtime.Func(store, wasmtime.FuncType([number] * 4, [number]), _call, access_caller=True)
         exports = wasmtime.Instance(store, module, [call]).exports(store)

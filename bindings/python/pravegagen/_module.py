@@ -34,9 +34,8 @@ def set_memory_limit(size: int | None) -> None:
     _page_limit = _MOST_PAGES if size is None else min(int(size) // _PAGE_BYTES, _MOST_PAGES)
 
 
-def compile_module(name: str) -> tuple[wasmtime.Engine, wasmtime.Module]:
+def compile_module(name: str, config: wasmtime.Config) -> tuple[wasmtime.Engine, wasmtime.Module]:
     """Compile a module of this package. wasmtime keys its cache by the module, its own version and the CPU, and writes it atomically."""
-    config = wasmtime.Config()
     if _is_cached:
         with contextlib.suppress(wasmtime.WasmtimeError):
             config.cache = True
@@ -48,7 +47,7 @@ def _load() -> tuple[wasmtime.Linker, wasmtime.Module]:
     global _loaded
     with _lock:
         if _loaded is None:
-            engine, module = compile_module("pravegagen.wasm")
+            engine, module = compile_module("pravegagen.wasm", wasmtime.Config())
             linker = wasmtime.Linker(engine)
             linker.define_wasi()
             _loaded = linker, module
