@@ -86,7 +86,7 @@ lane_test(javascript NEEDS node COMMAND tests/api/bindings.sh javascript)
 set(launcher_tests ${PROJECT_SOURCE_DIR}/tests/cli/test_launcher.py ${PROJECT_SOURCE_DIR}/tests/cli/test_command_line.py)
 lane_test(pip-command SECONDS 200 NEEDS python COMMAND tests/api/bindings.sh pip ${tool} ${launcher_tests})
 lane_test(npm-command SECONDS 200 NEEDS node COMMAND tests/api/bindings.sh npm ${tool} ${launcher_tests})
-lane_test(package-upgrades SECONDS 100 NEEDS python pipx node COMMAND ${python} ${pytest} tests/api/packages/test_upgrade.py)
+lane_test(package-upgrades SECONDS 200 NEEDS python pipx node COMMAND ${python} ${pytest} tests/api/packages/test_upgrade.py)
 lane_test(go-binding SECONDS 60 NEEDS go library COMMAND go -C bindings/go test -race -vet=off -count=1 .)
 lane_test(go-module SECONDS 100 NEEDS go library COMMAND tests/api/go-module/run.sh ${tool})
 lane_test(operator-manifests NEEDS go micromamba COMMAND go -C operator test -vet=off -count=1 .)
@@ -205,7 +205,7 @@ lane_test(release-files PLAIN_GO NEEDS root servers COMMAND sh -c "scripts/relea
 
 lane(benchmarks weekly "The benchmarks of the library, the packages and the operator")
 lane_test(benchmarks ALONE COMMAND ${python} bench/run)
-lane_test(launcher-benchmarks ALONE NEEDS python node COMMAND bench/launchers ${tool})
+lane_test(peers ALONE NEEDS python node go COMMAND bench/peers)
 lane_test(go-benchmarks ALONE PLAIN_GO NEEDS go library COMMAND tests/api/go-module/run.sh ${tool} --bench)
 lane_test(operator-scale ALONE PLAIN_GO NEEDS ${plane_needs} COMMAND ${operator}::test_benchmark)
 

@@ -1,4 +1,4 @@
-"""Tests the behavior that only the command from pip or npm has, and streams that the cases cannot set up."""
+"""Tests the behavior that only the portable command has, and streams that the cases cannot set up."""
 import array
 import fcntl
 import os
@@ -63,7 +63,7 @@ class Launcher(unittest.TestCase):
         self.assertIn(b"timed out after 2s", done.stderr)
 
     def test_a_second_run_reuses_the_compiled_module(self):
-        """bench/launchers measures the time that this saves."""
+        """bench/peers measures the time that this saves."""
         def cached():
             return {path: path.stat().st_ino for path in self.work.glob("wasmtime/modules/*/*") if not path.suffix}
 
