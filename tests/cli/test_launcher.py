@@ -83,6 +83,14 @@ class Launcher(unittest.TestCase):
             done = self.run_tool("render", INPUT, **environment)
             self.assertEqual((done.returncode, done.stdout, done.stderr), (0, wanted, b""))
 
+    def test_the_stack_is_large_enough_for_deeply_nested_input(self):
+        nested = "{a: " * 124 + "innermost" + "}" * 124
+        (self.work / "deep.yaml").write_text("{apiVersion: zookeeper.pravega.io/v1beta1, kind: ZookeeperCluster, metadata: {name: zk}, "
+                                             "spec: {podTemplate: {spec: {x: " + nested + "}}}}")
+        done = self.run_tool("render", "deep.yaml")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn(b"a: innermost", done.stdout)
+
     def test_non_blocking_input(self):
         """Each line arrives only after the command has emptied the pipe."""
         source, feed = os.pipe()
