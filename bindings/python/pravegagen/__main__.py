@@ -97,12 +97,9 @@ def main() -> int:
         pass
     os.close(descriptor)
     keep_compiled()
-    # These settings halve the time that the first run spends on compiling. In return, a large input takes about 1.5 times as long.
+    # Without optimization, the first run is a quarter shorter, and a large input takes a tenth longer.
     config = wasmtime.Config()
     config.cranelift_opt_level = "none"
-    config.cranelift_flag_set("regalloc_algorithm", "single_pass")
-    # This allocator's stack frames are larger. The most deeply nested valid input needs more than the default of 512 KiB.
-    config.max_wasm_stack = 2 << 20
     try:
         engine, module = compile_module("pravegagen-cli.wasm", config)
         store, number = wasmtime.Store(engine), wasmtime.ValType.i32()
