@@ -262,7 +262,7 @@
     // Affinity rules for the segment store pods.
     withSegmentStorePodAffinity(value):: { spec+: { pravega+: { segmentStorePodAffinity: value } } },
     withSegmentStorePodAffinityMixin(value):: { spec+: { pravega+: { segmentStorePodAffinity+: value } } },
-    // Number of minutes that pravega-operator waits for progress while it upgrades or rolls back the segment stores.
+    // Number of minutes without progress after which pravegagen's operator reports the resource as stalled.
     withRollbacktimeout(value):: { spec+: { pravega+: { rollbacktimeout: value } } },
     // Suffix of the name of the controllers' Service, `<cluster-name>-<suffix>`.
     withControllerSvcNameSuffix(value):: { spec+: { pravega+: { controllerSvcNameSuffix: value } } },
@@ -521,7 +521,7 @@
     // Tolerations for the bookie pods.
     withTolerations(value):: { spec+: { tolerations: value } },
     withTolerationsMixin(value):: { spec+: { tolerations+: value } },
-    // Time in minutes that bookkeeper-operator allows for an upgrade or rollback.
+    // Number of minutes without progress after which pravegagen's operator reports the resource as stalled.
     withUpgradeTimeout(value):: { spec+: { upgradeTimeout: value } },
     // Enables metrics for the bookies.
     withMetrics(value):: { spec+: { metrics: value } },
@@ -648,7 +648,7 @@
     withClientServiceAnnotationsMixin(value):: { spec+: { clientService+: { annotations+: value } } },
     // Type of the ZooKeeper client Service.
     withClientServiceType(value):: { spec+: { clientService+: { type: value } } },
-    // Tells a running zookeeper-operator to restart all ZooKeeper pods once.
+    // Makes pravegagen's operator or zookeeper-operator restart all ZooKeeper pods once.
     withTriggerRollingRestart(value):: { spec+: { triggerRollingRestart: value } },
     // Settings of the headless Service that gives each ZooKeeper server a stable DNS name, `<cluster-name>-headless`.
     withHeadlessService(value):: { spec+: { headlessService: value } },

@@ -498,7 +498,7 @@ PVG_API pvg_status pvg_convert(const pvg_input *inputs, size_t input_count, cons
 
 /**
  * Analyzes fault tolerance: how many failed bookies, ZooKeeper servers, segment stores, controllers, nodes and zones each Pravega
- * deployment tolerates, with the calculation. The inputs must contain a PravegaCluster.
+ * deployment or standalone ZooKeeper ensemble tolerates, with the calculation. The inputs must contain one of them.
  *
  * The parameters are the same as for pvg_render(). The format must be PVG_FORMAT_TEXT, PVG_FORMAT_JSON or PVG_FORMAT_YAML.
  * @include explain_survival.c

@@ -234,14 +234,15 @@ const Table& table_of<BookkeeperClusterSpec>() {
                                                 .operator_default = "{}"}),
       field<&Spec::init_containers>(
           "initContainers", {.doc = "Additional init containers for the bookie pods.", .kubernetes = "[]Container", .omit_zero = true}),
-      field<&Spec::headless_svc_name_suffix>("headlessSvcNameSuffix",
-                                             {.doc = "Suffix of the name of the bookies' headless Service, `<cluster-name>-<suffix>`. The "
-                                                     "Service name is part of the DNS name that each bookie advertises to its clients.",
-                                              .operator_default = "bookie-headless",
-                                              .format = Format::name_part,
-                                              .zero_is_unset = true,
-                                              .omit_zero = true,
-                                              .immutable = true}),
+      field<&Spec::headless_svc_name_suffix>(
+          "headlessSvcNameSuffix",
+          {.doc = "Suffix of the name of the bookies' headless Service, `<cluster-name>-<suffix>`. The "
+                  "Service name is part of the DNS name that each bookie advertises to its clients. On a running cluster, change it only "
+                  "with `pravegagen apply`, which restarts the bookies and the segment stores.",
+           .operator_default = "bookie-headless",
+           .format = Format::name_part,
+           .zero_is_unset = true,
+           .omit_zero = true}),
       field<&Spec::run_as_privileged_user>(
           "runAsPrivilegedUser", {.doc = "In operator mode, selects the user of the bookies. `true` uses the image's default user (root "
                                          "for `pravega/bookkeeper`). `false` sets the user, group and `fsGroup` to 1000. Hardened mode "
@@ -252,7 +253,8 @@ const Table& table_of<BookkeeperClusterSpec>() {
                                 {.doc = "Tolerations for the bookie pods.", .kubernetes = "[]Toleration", .omit_zero = true}),
       field<&Spec::upgrade_timeout>(
           "upgradeTimeout",
-          {.doc = "Time in minutes that bookkeeper-operator allows for an upgrade or rollback. It has no effect on the rendered manifests.",
+          {.doc = "Number of minutes without progress after which pravegagen's operator reports the resource as stalled. "
+                  "bookkeeper-operator uses it as the time limit of an upgrade or rollback. It has no effect on the rendered manifests.",
            .operator_default = "10",
            .zero_is_unset = true,
            .negative_is_unset = true,

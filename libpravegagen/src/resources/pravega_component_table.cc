@@ -252,8 +252,9 @@ const Table& table_of<PravegaSpec>() {
                "no affinity rules, except required pod anti-affinity (one segment store per node) with NodePort external access",
            .omit_zero = true}),
       field<&Spec::rollback_timeout>("rollbacktimeout",
-                                     {.doc = "Number of minutes that pravega-operator waits for progress while it upgrades or rolls back "
-                                             "the segment stores. It has no effect on the rendered manifests.",
+                                     {.doc = "Number of minutes without progress after which pravegagen's operator reports the resource as "
+                                             "stalled. pravega-operator waits that long for progress while it upgrades or rolls back the "
+                                             "segment stores. It has no effect on the rendered manifests.",
                                       .operator_default = "10",
                                       .zero_is_unset = true,
                                       .negative_is_unset = true,

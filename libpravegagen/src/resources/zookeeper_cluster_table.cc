@@ -317,7 +317,8 @@ const Table& table_of<ZookeeperClusterSpec>() {
                                     .omit_zero = true}),
       field<&Spec::trigger_rolling_restart>(
           "triggerRollingRestart",
-          {.doc = "Tells a running zookeeper-operator to restart all ZooKeeper pods once. It has no effect on the rendered manifests.",
+          {.doc = "Makes pravegagen's operator or zookeeper-operator restart all ZooKeeper pods once. With pravegagen's operator, set it "
+                  "to false before the next restart. It has no effect on the rendered manifests.",
            .operator_default = "false",
            .omit_zero = true}),
       field<&Spec::headless_service>(
