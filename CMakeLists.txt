@@ -4,7 +4,7 @@ cmake_minimum_required(VERSION 4.4)
 project(pravegagen VERSION 0.3.0 LANGUAGES CXX C
   DESCRIPTION "Generate Kubernetes manifests from Pravega, BookKeeper and ZooKeeper custom resources")
 # The suffix is "+git" between releases and empty in a release.
-set(PRAVEGAGEN_PRERELEASE "+git")
+set(PRAVEGAGEN_PRERELEASE "")
 # The shared library's own number: it changes only when the ABI breaks.
 set(PRAVEGAGEN_SOVERSION 0)
 
