@@ -1,11 +1,13 @@
 #include "evaluate.h"
 
+#include <algorithm>
 #include <cmath>
 #include <cstring>
 #include <memory>
 
 #include "error_text.h"
 #include "shared_library.h"
+#include "text/ascii.h"
 #include "text/diagnostic.h"
 #include "text/field_path.h"
 #include "value/json_writer.h"
@@ -105,6 +107,14 @@ Outcome with_short_numbers(std::string wrapped, std::string (*write)(const pvg::
   return {true, write(value)};
 }
 
+// The compiler parses the objects anyway. They are parsed here only if a number can be 2^53 or larger, and so has at least 16 digits.
+Outcome checked_objects(std::string_view wrapped) {
+  constexpr std::string_view kStart = R"({"value": {)";
+  const bool has_long_number = !std::ranges::search_n(wrapped, 16, true, {}, pvg::is_digit).empty();
+  if (has_long_number || !wrapped.starts_with(kStart)) return with_short_numbers(std::string(wrapped), pvg::compact_json);
+  return {true, std::string(wrapped.substr(kStart.size() - 1, wrapped.size() - kStart.size()))};
+}
+
 struct ExchangeContext {
   JsonnetVm* vm;
   const Exchange& exchange;
@@ -114,7 +124,7 @@ JsonnetJsonValue* exchange_objects(void* given, const JsonnetJsonValue* const* a
   const auto* context = static_cast<const ExchangeContext*>(given);
   const char* result = JSONNET(jsonnet_json_extract_string)(context->vm, arguments[0]);
   const bool is_wrapped = result != nullptr && *result == '{';
-  const std::optional<std::string> next = context->exchange(with_short_numbers(is_wrapped ? result : "{}", pvg::compact_json));
+  const std::optional<std::string> next = context->exchange(checked_objects(is_wrapped ? result : "{}"));
   *success = 1;
   return next ? JSONNET(jsonnet_json_make_string)(context->vm, next->c_str()) : JSONNET(jsonnet_json_make_null)(context->vm);
 }

@@ -1,5 +1,6 @@
 // Bundles for other tools: what they are made of comes from runs of the compiler.
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "bundle/chart.h"
@@ -46,20 +47,58 @@ std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
 
 enum class Tests : std::uint8_t { none, helm };
 
-// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs both sets of policies.
-void add_enabled_policies(const std::vector<Source>& sources, const CompileOptions& options, Variant& variant) {
-  if (std::ranges::count(variant.objects, Role::network_policy, &BundleObject::role) == 0) return;
-  Diagnostics diagnostics;
-  const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.networkPolicy.enabled=true"}, diagnostics);
-  const Run run = compile({changed, options, diagnostics});
-  if (diagnostics.has_errors()) return;
-  for (const Node& node : run.graph.nodes) {
-    if (node.role == Role::network_policy) variant.objects.push_back({node.component, node.role, tree_of(node), true});
+std::vector<Value> policies_of(const Graph& graph) {
+  std::vector<Value> out;
+  for (const Node& node : graph.nodes) {
+    if (node.role == Role::network_policy) out.push_back(tree_of(node));
   }
+  return out;
 }
 
+// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs both sets of policies. Most variants do not
+// change the policies, so the checks and overlays run again only if the generated policies are new, or if an overlay edits a policy.
+class EnabledPolicies {
+ public:
+  std::vector<BundleObject> of(const std::vector<Source>& sources, const CompileOptions& options) {
+    Diagnostics diagnostics;
+    const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.networkPolicy.enabled=true"}, diagnostics);
+    std::vector<Value> generated = without_overlays(changed, options);
+    const auto known = std::ranges::find(known_, generated, &Known::generated);
+    if (known != known_.end()) return known->policies;
+
+    const Run run = compile({changed, options, diagnostics});
+    std::vector<BundleObject> policies;
+    if (diagnostics.has_errors()) return policies;
+    bool is_edited = false;
+    for (const Node& node : run.graph.nodes) {
+      if (node.role != Role::network_policy) continue;
+      policies.push_back({node.component, node.role, tree_of(node), true});
+      is_edited = is_edited || !node.overlaid.is_null();
+    }
+    if (!is_edited && !generated.empty()) known_.push_back({std::move(generated), policies});
+    return policies;
+  }
+
+ private:
+  static std::vector<Value> without_overlays(const std::vector<Source>& sources, CompileOptions options) {
+    options.overlays.clear();
+    Diagnostics ignored;
+    const Compilation compilation{sources, options, ignored};
+    DecodedInput input = decode(parse(compilation), compilation);
+    input.config.spec.overlays.reset();
+    return policies_of(compile(std::move(input), compilation, Build::trial).graph);
+  }
+
+  struct Known {
+    std::vector<Value> generated;
+    std::vector<BundleObject> policies;
+  };
+  std::vector<Known> known_;
+};
+
 MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string> always, Tests tests) {
-  return [&sources, &options, always = std::move(always), tests](const std::vector<std::string>& more) -> std::optional<Variant> {
+  return [&sources, &options, always = std::move(always), tests,
+          enabled = EnabledPolicies()](const std::vector<std::string>& more) mutable -> std::optional<Variant> {
     std::vector<std::string> settings = always;
     settings.insert(settings.end(), more.begin(), more.end());
     Diagnostics diagnostics;
@@ -71,7 +110,10 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     out.warnings = warnings_of(diagnostics);
     for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, tree_of(node)});
     if (tests == Tests::helm) {
-      if (run.platform.network_policies == NetworkPolicies::by_default) add_enabled_policies(changed, options, out);
+      const bool has_policies = std::ranges::count(run.graph.nodes, Role::network_policy, &Node::role) > 0;
+      if (has_policies && run.platform.network_policies == NetworkPolicies::by_default) {
+        std::ranges::move(enabled.of(changed, options), std::back_inserter(out.objects));
+      }
       for (const Value& job : stream_check_jobs(run)) out.objects.push_back(helm_test(job));
     }
     return out;

@@ -105,7 +105,8 @@ bool apply_overlays(Run& run, const Compilation& compilation) {
   Diagnostics problems;
   read_documents(answer, 0, documents, problems);
   if (problems.has_errors() || documents.size() > 1) {
-    return report_failure(run, "the output of the overlays is not a single valid JSON document", "", diagnostics);
+    const std::string reason = problems.has_errors() ? ": " + problems.all().front().message : "";
+    return report_failure(run, "the output of the overlays is not a single valid JSON document" + reason, "", diagnostics);
   }
   const Value map = documents.empty() ? Value() : documents.front().root;
   if (!options.runs) run.before_overlays = run.graph;

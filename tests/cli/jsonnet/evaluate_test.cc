@@ -74,7 +74,7 @@ TEST(Jsonnet, OverlaysAreFunctionsOrObjects) {
   EXPECT_TRUE(apply_overlays(R"({"a": {"b": 1, "d": 0.1}})", {"x", "it's"}, host, exchange).ok);
   ASSERT_EQ(results.size(), 600U);
   EXPECT_EQ(results.front(), R"({"a":{"b":2,"d":0.1},"c":2})");
-  EXPECT_EQ(results.back(), R"({"a":{"b":2,"d":599},"c":2})");
+  EXPECT_EQ(results.back(), R"({"a": {"b": 2, "d": 599}, "c": 2})");
   EXPECT_EQ(apply_overlays("{}", {"x", "y", "z"}, host, exchange).text, "z must be a function or an object, but its type is string");
 }
 
