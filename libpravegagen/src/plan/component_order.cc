@@ -161,6 +161,9 @@ class RolloutPlanner {
     add_cleanup();
     finish_restarts(input_, state_);
     add_late_waits();
+    for (Action* step : state_.out.all_steps()) {
+      if (state_.last_upgrade && step->preconditions.unfinished_upgrade) step->preconditions.unfinished_upgrade = state_.last_upgrade;
+    }
 
     return std::move(state_.out);
   }

@@ -77,6 +77,7 @@ struct RolloutState {
   std::set<const ComparedObject*> postponed_resizes = {};
   std::vector<const ComparedObject*> expanding_configs = {};  // They keep BK_allowStorageExpansion until their bookies have restarted.
   std::vector<const ComparedObject*> late_waits = {};         // The workloads that are awaited after all changes.
+  std::optional<Upgrade> last_upgrade = {};                   // Once it has succeeded, no stage of an upgrade is rolled back.
 
   // Appends a stage. Each of its steps that replaces bookies in turn gets the bookies of the other zones as its remaining pods.
   void add(Stage stage);

@@ -402,11 +402,8 @@ class WorkloadUpdate {
   void guard_upgrade(Stage& stage) const {
     // An upgrade of Pravega ends with its controllers.
     stage.gates.back().is_irreversible = group_.component != Component::segment_store;
-    const Upgrade upgrade{reference_of(after_), what_.image_after};
-    for (Action* step : state_.out.all_steps()) {
-      if (step->preconditions.unfinished_upgrade) step->preconditions.unfinished_upgrade = upgrade;
-    }
-    if (!stage.rollback.empty()) stage.rollback.front().preconditions.unfinished_upgrade = upgrade;
+    state_.last_upgrade = Upgrade{reference_of(after_), what_.image_after};
+    if (!stage.rollback.empty()) stage.rollback.front().preconditions.unfinished_upgrade = state_.last_upgrade;
   }
 
   const Group& group_;
