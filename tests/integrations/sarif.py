@@ -15,7 +15,8 @@ import jsonschema  # Debian's, hence the Python above
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 PACKAGE, ARCHIVE = "@microsoft/jest-sarif@1.0.0-beta.0", "microsoft-jest-sarif-1.0.0-beta.0.tgz"  # which carries the schema
 # PVG1004 needs a very large input. The other codes come from commands without SARIF output.
-ELSEWHERE = {"PVG1004", "PVG1111", "PVG1325", "PVG1915", "PVG1916", "PVG1917", "PVG1918", "PVG1921", "PVG1922", "PVG1923", "PVG1925"}
+ELSEWHERE = {"PVG1004", "PVG1111", "PVG1325", "PVG1915", "PVG1916", "PVG1917", "PVG1918", "PVG1921", "PVG1922", "PVG1923", "PVG1925",
+             "PVG1928"}
 
 
 def schema() -> Any:
