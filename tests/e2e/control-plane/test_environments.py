@@ -16,7 +16,7 @@ def test_two_environments(start_plane, pravegagen, tmp_path):
     def run(code, *words):
         done = subprocess.run([pravegagen, *words], cwd=tmp_path, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
         assert done.returncode == code, done.stdout + done.stderr
-        return done.stdout
+        return done.stderr if code == 3 else done.stdout
 
     def ready(namespace):
         found = json.loads(plane.kubectl("get", "statefulsets,deployments", "-n", namespace, "-o", "json").stdout)["items"]
