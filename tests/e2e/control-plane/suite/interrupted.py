@@ -16,8 +16,15 @@ from .planning import BK, CLAIM, LARGER, MOVED, PLANS, PV, SIZE, ZK, Cluster, Fe
 KUBECTL = """#!/bin/bash
 kubectl=$1 folder=$2
 shift 2
-"$kubectl" "$@"
-code=$?
+if [[ $* == *'type=="Complete"'* ]]; then
+  answer=$("$kubectl" "$@")
+  code=$?
+  printf '%s' "$answer"
+  [[ $answer != True,* ]] || echo "complete $*" >>"$folder/commands"
+else
+  "$kubectl" "$@"
+  code=$?
+fi
 echo "$code $*" >>"$folder/commands"
 case " $* " in
 *" --dry-run=server "* | *" --local "*) ;;
@@ -71,7 +78,7 @@ class Killed(Cluster):
         """Returns the PVC deletions of the last script for which no script has seen that the bookie's ledgers are copied."""
         found = []
         for line in (self.folder / "commands").read_text().splitlines():
-            if job := re.match(r"0 .*wait --for=condition=complete job/(bk-bookie-\d+)-(drain|retire)", line):
+            if job := re.match(r"complete .*job/(bk-bookie-\d+)-(drain|retire)", line):
                 self.retired = self.retired | {job[1]} if job[2] == "retire" else self.retired - {job[1]}
             claim = re.match(r"\d+ .*delete .*persistentvolumeclaims?/.*-(bk-bookie-\d+)", line)
             if claim and claim[1] not in self.retired:
