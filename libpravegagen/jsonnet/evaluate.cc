@@ -107,7 +107,8 @@ Outcome with_short_numbers(std::string wrapped, std::string (*write)(const pvg::
   return {true, write(value)};
 }
 
-// The compiler parses the objects anyway. They are parsed here only if a number can be 2^53 or larger, and so has at least 16 digits.
+// The compiler parses the objects anyway. They are parsed here only if the result is not an object, or if a number has at least 16 digits
+// and so can be 2^53 or larger.
 Outcome checked_objects(std::string_view wrapped) {
   constexpr std::string_view kStart = R"({"value": {)";
   const bool has_long_number = !std::ranges::search_n(wrapped, 16, true, {}, pvg::is_digit).empty();

@@ -47,53 +47,32 @@ std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
 
 enum class Tests : std::uint8_t { none, helm };
 
-std::vector<Value> policies_of(const Graph& graph) {
-  std::vector<Value> out;
-  for (const Node& node : graph.nodes) {
-    if (node.role == Role::network_policy) out.push_back(tree_of(node));
-  }
-  return out;
-}
-
-// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs both sets of policies. Most variants do not
-// change the policies, so the checks and overlays run again only if the generated policies are new, or if an overlay edits a policy.
+// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs both sets of policies. An overlay can derive
+// a policy from any value, so each variant builds its own. Most variants have equal policies, and the checks run only for new ones.
 class EnabledPolicies {
  public:
   std::vector<BundleObject> of(const std::vector<Source>& sources, const CompileOptions& options) {
     Diagnostics diagnostics;
     const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.networkPolicy.enabled=true"}, diagnostics);
-    std::vector<Value> generated = without_overlays(changed, options);
-    const auto known = std::ranges::find(known_, generated, &Known::generated);
-    if (known != known_.end()) return known->policies;
+    const Compilation compilation{changed, options, diagnostics};
+    const Run run = compile(decode(parse(compilation), compilation), compilation, Build::trial);
+    diagnostics.drop_waived();
+    if (diagnostics.has_errors()) return {};
 
-    const Run run = compile({changed, options, diagnostics});
     std::vector<BundleObject> policies;
-    if (diagnostics.has_errors()) return policies;
-    bool is_edited = false;
     for (const Node& node : run.graph.nodes) {
-      if (node.role != Role::network_policy) continue;
-      policies.push_back({node.component, node.role, tree_of(node), true});
-      is_edited = is_edited || !node.overlaid.is_null();
+      if (node.role == Role::network_policy) policies.push_back({node.component, node.role, tree_of(node), true});
     }
-    if (!is_edited && !generated.empty()) known_.push_back({std::move(generated), policies});
-    return policies;
+    const auto is_same = [&](const std::vector<BundleObject>& valid) {
+      return std::ranges::equal(valid, policies, {}, &BundleObject::tree, &BundleObject::tree);
+    };
+    if (std::ranges::any_of(valid_, is_same)) return policies;
+    static_cast<void>(compile(compilation));
+    return diagnostics.has_errors() ? std::vector<BundleObject>() : valid_.emplace_back(std::move(policies));
   }
 
  private:
-  static std::vector<Value> without_overlays(const std::vector<Source>& sources, CompileOptions options) {
-    options.overlays.clear();
-    Diagnostics ignored;
-    const Compilation compilation{sources, options, ignored};
-    DecodedInput input = decode(parse(compilation), compilation);
-    input.config.spec.overlays.reset();
-    return policies_of(compile(std::move(input), compilation, Build::trial).graph);
-  }
-
-  struct Known {
-    std::vector<Value> generated;
-    std::vector<BundleObject> policies;
-  };
-  std::vector<Known> known_;
+  std::vector<std::vector<BundleObject>> valid_;
 };
 
 MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string> always, Tests tests) {
