@@ -1,6 +1,7 @@
 #include "value/json_reader.h"
 
 #include <algorithm>
+#include <charconv>
 #include <iterator>
 #include <limits>
 #include <utility>
@@ -11,6 +12,25 @@
 namespace pvg {
 
 namespace {
+
+// Returns the offset of the first escape sequence that is only half of a surrogate pair, or npos.
+std::size_t find_half_surrogate(std::string_view token) {
+  constexpr unsigned kHigh = 0xD800;
+  constexpr unsigned kLow = 0xDC00;
+  constexpr std::size_t kEscapeSize = 6;
+  const auto block_at = [token](std::size_t at) {
+    const std::string_view escape = token.substr(at, kEscapeSize);
+    unsigned unit = 0;
+    if (escape.starts_with("\\u")) std::from_chars(escape.data() + 2, escape.data() + escape.size(), unit, 16);
+    return unit & 0xFC00U;
+  };
+  for (std::size_t at = token.find('\\'); at != std::string_view::npos; at = token.find('\\', at + 2)) {
+    const unsigned block = block_at(at);
+    if (block == kLow || (block == kHigh && block_at(at + kEscapeSize) != kLow)) return at;
+    if (block == kHigh) at += kEscapeSize;
+  }
+  return std::string_view::npos;
+}
 
 constexpr std::string_view kJsonWhitespace = " \t\r\n";
 
@@ -126,6 +146,9 @@ class JsonEvents {
     if (begin == text_.size()) return {begin, {}, "add the missing value or closing bracket, or check whether the input was cut off"};
     if (last < begin) return {last, {}, "put one colon after each key, and one comma between items"};
     const char first = text_[begin];
+    if (const std::size_t half = find_half_surrogate(text_.substr(begin, last + 1 - begin)); half != std::string_view::npos) {
+      return {begin + half, {}, "add the other half of the surrogate pair, or replace the escape sequence with the character itself"};
+    }
     if (first == '"' && text_.substr(last, 1) != "\"") {
       if (last == text_.size()) return {begin, {}, "add the closing quote"};
       return {last, {}, R"(close the string, or use an escape sequence such as \n, \t or \\)"};

@@ -76,7 +76,10 @@ TEST(JsonReader, ProblemsHaveALocationAReasonAndAFix) {
       {R"("abc)", 0, "missing closing quote", "add the closing quote"},
       {R"("\x")", 2, "after backslash", "escape sequence"},
       {R"("\u00g0")", 5, "4 hex digits", "escape sequence"},
-      {R"("\ud83dx")", 7, "surrogate", "escape sequence"},
+      {R"("\ud83dx")", 1, "surrogate", "other half"},
+      {R"(["a\ud83d"])", 3, "surrogate", "other half"},
+      {R"("\ud83d\ude00\\ud83d\uDE00")", 20, "surrogate", "other half"},
+      {R"([1 "\ud83d\ude00"])", 3, "expected ']'", "add a comma"},
       {"\"a\n  b\"", 2, "control character", "close the string"},
   };
   for (const Case& one : cases) {
