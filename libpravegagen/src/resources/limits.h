@@ -7,13 +7,13 @@
 
 namespace pvg::limits {
 
-// What is read of one run, items of lists counted: so that the largest input stays within a gigabyte.
+// The documents of one input, including the items of lists.
 inline constexpr std::size_t kDocuments = 10'000;
 
 // Far above any cluster, and what is made for each replica still fits into memory and into an API server.
 inline constexpr std::int64_t kReplicas = 10'000;
 
-// The totals of one input. With them, every command needs less than 1 GiB.
+// The totals of one input. They keep a short input from producing gigabytes of objects.
 inline constexpr std::int64_t kRepeatedObjects = 50'000;   // The Services of single segment stores, and the StatefulSets of zones.
 inline constexpr std::int64_t kRepeatedBytes = 128 << 20;  // The text of the input that those objects repeat.
 inline constexpr std::int64_t kClaims = 200'000;
