@@ -37,6 +37,16 @@ def apply_with_kills(site: Deployment, points: tuple[str, ...]) -> None:
     require("No changes are needed" in (output := site.run("apply --yes")), f"another run still has work to do:\n{output}")
 
 
+def serves_in_operator_mode(site: Deployment) -> None:
+    """The upstream probes accept every HTTP status, so the pods are ready before the segment containers are online."""
+    def readiness() -> str:
+        return site.kubectl("exec", f"deployment/{site.controller}", "--", "curl", "-sS", "http://localhost:10080/v1/health/readiness")
+
+    site.wait(600)
+    wait_until("the controller reports that it is ready", 180, lambda: "" if (answer := readiness()) == "true" else answer or "no answer")
+    site.serves()
+
+
 def prepare(site: Deployment) -> None:
     import_shipped_pravega(site)
     install_crds(site)
@@ -78,8 +88,7 @@ def test_from_operators(site: Deployment) -> None:
         shutil.copy(INPUTS / "operators" / name, site.folder)
     with timed("the upstream operators' objects serve a client"):
         site.types("kubectl apply -f claim.yaml\npravegagen render --mode operator cluster.yaml | kubectl create -f -\n")
-        site.wait(600)
-        site.serves()
+        serves_in_operator_mode(site)
     site.expect_failure("plan --from-cluster", 1, "PVG1913")
     user = f"{PV}.pravega.segmentStoreSecurityContext.runAsUser"
     site.changes("hardened mode, with segment stores of root", {user: 0})
@@ -114,7 +123,6 @@ def test_operator_adoption(site: Deployment) -> None:
         for resource in stored_resources(site):
             site.kubectl("patch", resource["kind"], resource["metadata"]["name"], "--type=merge", "-p", '{"metadata":{"finalizers":["cleanUpZookeeper"]}}')
         site.types(f"kubectl get {KINDS} -o yaml | pravegagen render --mode operator - | kubectl create -f -\n")
-        site.wait(600)
-        site.serves()
+        serves_in_operator_mode(site)
     pods, claims = site.uids("pods"), site.uids("pvc")
     site.survives(changes)
