@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import re
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from harness import storage_servers
 from harness.deployment import Deployment
@@ -52,6 +52,14 @@ def verify(site: Deployment, **earlier: Sequence[str]) -> None:
     require("\nexit code" not in (output := site.status()), output)  # A closed connection can cause a note.
 
 
+def use_release(site: Deployment, commit: str, storage: Callable[[Deployment], Settings]) -> None:
+    """Installs the manifests of a released commit, and commits transactions in the scope `released`."""
+    # The update restarts the only ZooKeeper member. The released bookie exits if that outlasts its session, as the changelog says.
+    site.settings[f"{BK}.options.zkTimeout"] = "40000"
+    install_for_workload(site, storage, site.released_command(commit))
+    run_steps(site, "released", "transactions")
+
+
 def await_stall(site: Deployment) -> None:
     site.status_shows("LongTermStorageFails", "exit code 5", limit=150)
 
@@ -59,10 +67,7 @@ def await_stall(site: Deployment) -> None:
 @on(THREE_AT_ONCE)
 def test_workload_s3(site: Deployment) -> None:
     """The manifests of the released commit stop at the second transaction of a segment. One `apply` repairs that."""
-    # The update restarts the only ZooKeeper member. The released bookie exits if that outlasts its session, as the changelog says.
-    site.settings[f"{BK}.options.zkTimeout"] = "40000"
-    install_for_workload(site, storage_servers.s3, site.released_command("51a3a2b1"))
-    run_steps(site, "released", "transactions")
+    use_release(site, "51a3a2b1", storage_servers.s3)
     await_stall(site)
     require("smaller than the minimum allowed" in site.log(FIRST_STORE, "--tail=500"), "the storage fails for another reason")
     site.run("apply --yes")
@@ -89,8 +94,7 @@ def check_log_level(site: Deployment) -> None:
 @on(THREE_AT_ONCE)
 def test_workload_azure(site: Deployment) -> None:
     """The released commit writes one block to each blob. Afterward, the segment store appends, and still reads the earlier blobs."""
-    install_for_workload(site, storage_servers.azure, site.released_command("7c1c3eb2"))
-    run_steps(site, "released", "transactions")
+    use_release(site, "7c1c3eb2", storage_servers.azure)
     wait_until("the transactions are flushed", 90, lambda: "" if any("released/" in name for name in block_counts(site)) else "not yet")
     before = block_counts(site)
     require(max(before.values()) == 1, f"the released commit has appended to a blob: {before}")
