@@ -59,7 +59,8 @@ def install_on_volume(site: Deployment) -> None:
     site.serves()
 
 
-ON_VOLUME = Setup(5, install_on_volume, namespace="streams", memory_gib=16)
+SIDE_BY_SIDE = Setup(at_once=2, memory_gib=18)
+ON_VOLUME = Setup(5, install_on_volume, namespace="streams", within=SIDE_BY_SIDE)
 
 
 @pytest.mark.parametrize("mistake", MISTAKES)
@@ -116,31 +117,8 @@ def keys_below(site: Deployment, prefix: str) -> list[str]:
     return re.findall("<Key>(.*?)</Key>", in_bucket(site, f"?prefix={prefix}"))
 
 
-@on(Setup(5, namespace="streams", memory_gib=16))
-def test_update_with_wrong_settings(site: Deployment) -> None:
-    """A cluster without an identity gets none with another bucket or count. With an identity, it refuses an empty bucket and a copy."""
-    install_available(site, storage_servers.s3(site), site.released_command(LAST_WITHOUT_IDENTITY))
-    in_bucket(site, "/foreign/_system/containers/_sysjournal.epoch1.container0.file1", "-X", "PUT", "-d", "journal")
-    with reverted(site):
-        stops_at_first_store(site, containers(12), f"{COUNT} is 12, but the cluster was created with 6", "controller.container.count is 12")
-        stops_at_first_store(site, {PREFIX: "empty/"}, "s3.prefix=empty) lacks the chunks")
-        stops_at_first_store(site, {PREFIX: "foreign/"}, "s3.prefix=foreign) lacks the chunks")
-        check_equal("no identity is recorded", recorded_identity(site), {})
-        check_equal("no marker is written", (keys_below(site, "empty/"), len(keys_below(site, "foreign/"))), ([], 1))
-    check_equal("the update records the count", recorded_identity(site)[COUNT], "6")
-    report(f"seconds of the identity checks: {check_seconds(site)}")
-    marker = "_system/cluster.identity"
-    in_bucket(site, f"/copy/{marker}", "-X", "PUT", "-H", f"x-amz-copy-source: /my-streams/pravega/{marker}")
-    with reverted(site):
-        stops_at_first_store(site, {PREFIX: "empty/"}, "s3.prefix=empty) lacks the marker", "s3.prefix=pravega.")
-        stops_at_first_store(site, {PREFIX: "copy/"}, "to which other segment stores still write")
-
-
-SMALL = Setup(at_once=2)
-
-
 @pytest.mark.parametrize("storage", ["volume", "s3"])
-@on(SMALL)
+@on(SIDE_BY_SIDE)
 def test_second_cluster(site: Deployment, storage: str) -> None:
     """A second cluster on a used location never starts a segment store. The first one is stopped, so that any change would show."""
     def content() -> object:
@@ -165,7 +143,7 @@ def test_second_cluster(site: Deployment, storage: str) -> None:
     site.serves()
 
 
-@on(SMALL)
+@on(SIDE_BY_SIDE)
 def test_reverted_count(site: Deployment) -> None:
     """A cluster without an identity has run with 12 containers for a while. It gets its original count, and a lost marker needs the override."""
     def missing_log() -> str:
@@ -196,6 +174,26 @@ def test_reverted_count(site: Deployment) -> None:
     site.apply_manifests()
     site.wait()
     site.serves()
+
+
+@on(Setup(5, namespace="streams", memory_gib=16))
+def test_update_with_wrong_settings(site: Deployment) -> None:
+    """A cluster without an identity gets none with another bucket or count. With an identity, it refuses an empty bucket and a copy."""
+    install_available(site, storage_servers.s3(site), site.released_command(LAST_WITHOUT_IDENTITY))
+    in_bucket(site, "/foreign/_system/containers/_sysjournal.epoch1.container0.file1", "-X", "PUT", "-d", "journal")
+    with reverted(site):
+        stops_at_first_store(site, containers(12), f"{COUNT} is 12, but the cluster was created with 6", "controller.container.count is 12")
+        stops_at_first_store(site, {PREFIX: "empty/"}, "s3.prefix=empty) lacks the chunks")
+        stops_at_first_store(site, {PREFIX: "foreign/"}, "s3.prefix=foreign) lacks the chunks")
+        check_equal("no identity is recorded", recorded_identity(site), {})
+        check_equal("no marker is written", (keys_below(site, "empty/"), len(keys_below(site, "foreign/"))), ([], 1))
+    check_equal("the update records the count", recorded_identity(site)[COUNT], "6")
+    report(f"seconds of the identity checks: {check_seconds(site)}")
+    marker = "_system/cluster.identity"
+    in_bucket(site, f"/copy/{marker}", "-X", "PUT", "-H", f"x-amz-copy-source: /my-streams/pravega/{marker}")
+    with reverted(site):
+        stops_at_first_store(site, {PREFIX: "empty/"}, "s3.prefix=empty) lacks the marker", "s3.prefix=pravega.")
+        stops_at_first_store(site, {PREFIX: "copy/"}, "to which other segment stores still write")
 
 
 def start_seconds(site: Deployment) -> float:

@@ -11,6 +11,8 @@ from harness.with_operator import KINDS, PV_KIND, apply_resources, install_opera
 
 FINALIZER = "pravegagen.io/only-teardown-deletes-stream-data"
 PROTECTED = {f"{STORAGE}.filesystem.deletionProtection": True}
+# The README's example requests most of the CPUs of four nodes.
+SIDE_BY_SIDE = Setup(6, at_once=3, prepare=install_operator, memory_gib=16)
 
 
 def volume_of(site: Deployment) -> str:
@@ -32,7 +34,7 @@ def check_recovered(site: Deployment, volume: str) -> None:
     site.has_none("configmaps", "-recovery")
 
 
-@on(Setup(4))
+@on(SIDE_BY_SIDE)
 def test_deleted_manifests(site: Deployment) -> None:
     """While a client writes to the README's example, kubectl deletes and applies the manifests. `apply` brings back every event."""
     site.use("streams", "pv")
@@ -57,7 +59,7 @@ def test_deleted_manifests(site: Deployment) -> None:
     site.matches_input()
 
 
-@on(Setup())
+@on(SIDE_BY_SIDE)
 def test_helm_keeps_storage(site: Deployment) -> None:
     """A release gains the finalizer, is rolled back, uninstalled and installed again. It also adopts a recovered PVC."""
     def is_protected() -> bool:
@@ -89,7 +91,7 @@ def test_helm_keeps_storage(site: Deployment) -> None:
     site.has_none("pvc")
 
 
-@on(Setup(prepare=install_operator))
+@on(SIDE_BY_SIDE)
 def test_operator_keeps_storage(site: Deployment) -> None:
     """The operator recovers a deleted PVC after an approval, and `delete-data` deletes it."""
     def approval() -> str:

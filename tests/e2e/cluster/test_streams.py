@@ -23,6 +23,7 @@ SECURITY = {"authentication": {"enabled": True, "passwordAuthSecret": "users", "
 ONLY_TEST_CLIENTS = {"networkPolicy": {"enabled": True, "clients": [{"podSelector": {"matchLabels": {"app": "test-client"}}}]}}
 FIRST = {"events": {"scaling": {"segments": 2}}, "brief": {"retention": {"time": "1m"}}, "plain": {}}
 SHORTER = {"time": "7d", "acknowledgeDataLoss": "30d to 7d"}
+SIDE_BY_SIDE = Setup(at_once=2, policies=True)
 
 
 class StreamReport(Client):
@@ -116,7 +117,7 @@ def check_removal(site: Deployment) -> None:
     check_equal("removed entries keep their settings and events", live_streams(site), before)
 
 
-@on(Setup(policies=True))
+@on(SIDE_BY_SIDE)
 def test_declared_streams(site: Deployment) -> None:
     """With TLS, passwords and restricted clients, the Job creates and updates streams, and loses events only with an acknowledgment."""
     create_users(site)
@@ -133,7 +134,7 @@ def test_declared_streams(site: Deployment) -> None:
     check_equal("the servers have not restarted", site.uids("pods"), servers)
 
 
-@on(Setup(namespace="streams"))
+@on(SIDE_BY_SIDE, namespace="streams")
 def test_streams_with_plugin(site: Deployment) -> None:
     """`apply` installs the oldest release with the token plugin of docs/plugins.md, and the Job authenticates with it."""
     def live_retention() -> Any:

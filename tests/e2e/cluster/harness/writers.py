@@ -26,7 +26,7 @@ ON_FIRST_NODE = {"nodeName": "node-1"}
 def install_available(site: Deployment, settings: Settings | None = None, program: str = "pravegagen") -> None:
     """The first node runs only the clients."""
     shutil.copy(INPUTS / "availability.yaml", site.folder / "cluster.yaml")
-    site.kubectl("cordon", "node-1")
+    site.kubectl("cordon", site.nodes[0])
     site.settings.update(settings or {})
     with timed("installed"):
         site.apply_manifests(program)
