@@ -4,7 +4,6 @@ from __future__ import annotations
 import collections
 import contextlib
 import functools
-import os
 import pathlib
 import re
 import subprocess
@@ -40,8 +39,7 @@ class Programs:
     def build_programs(self, build_flink: Callable[[pathlib.Path], None]) -> None:
         build_hello(self.site)
         (self.folder / "hello.py").write_text(block("clients.md", "python"))
-        subprocess.run(["sh", "-c", block("clients.md", "sh", "pip install")], check=True,
-                       env={**os.environ, "PIP_TARGET": str(self.folder / "python"), "PIP_QUIET": "1"})
+        subprocess.run(["sh", "-ec", block("clients.md", "sh", "pip install")], cwd=self.folder, check=True)
         flink = self.folder / "flink"
         flink.mkdir()
         (flink / "Copy.java").write_text(block("clients.md", "java", "class Copy"))
@@ -67,7 +65,7 @@ class Programs:
         pod = yaml.safe_load(block("clients.md", "yaml", "envFrom").replace("application", user))["spec"]
         (container,) = pod["containers"]
         container.update(image=image, command=["sh", "-c", f"exec 2>&1; cd /work\n{script}"], resources={"requests": {"cpu": "100m"}})
-        container["env"].append({"name": "PYTHONPATH", "value": "/work/python"})
+        container["env"].append({"name": "PYTHONPATH", "value": "/work/venv/lib/python3.11/site-packages"})
         for volume, (source, target) in {"work": (self.folder, "/work"), "python": ("/usr/lib/python3.11",) * 2}.items():
             pod["volumes"].append({"name": volume, "hostPath": {"path": str(source)}})
             container["volumeMounts"].append({"name": volume, "mountPath": target})
