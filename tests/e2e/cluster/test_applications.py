@@ -14,12 +14,14 @@ from harness.outcomes import Failed, timed
 from harness.runner import Setup, on
 from harness.settings import CONFIG, SHARED_STORAGE, containers, merged
 
+SIDE_BY_SIDE = Setup(0, at_once=2, memory_gib=16)
+
 
 def run_outside(site: Deployment, script: str) -> str:
     return site.cluster.inside("timeout", 180, "bash", "-ec", f"cd {site.folder}; trap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n{script}")
 
 
-@on(Setup(2, namespace="streams"))
+@on(Setup(2, namespace="streams", within=SIDE_BY_SIDE))  # The manual's commands name this namespace.
 def test_clients(site: Deployment) -> None:
     """The Java client works in a pod, through `kubectl port-forward`, through node ports, and through load balancers with source ranges."""
     build_hello(site)
@@ -60,7 +62,7 @@ def published_connector(directory: pathlib.Path) -> None:
     subprocess.run(["sh", "-c", block("clients.md", "sh", "mvn")], cwd=directory, check=True)
 
 
-@on(Setup(2, namespace="streams"))
+@on(Setup(2, within=SIDE_BY_SIDE))
 def test_python_and_flink(site: Deployment) -> None:
     """Every component restarts, a segment store is killed, and the only store's pod is deleted. No event is lost, and Flink repeats none."""
     run_through_faults(site, published_connector)

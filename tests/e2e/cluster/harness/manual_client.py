@@ -11,8 +11,7 @@ from harness.outcomes import Failed
 
 
 def build_hello(site: Deployment) -> None:
-    """The manual's commands use the namespace `streams`."""
-    site.types("pravegagen init -n streams >cluster.yaml\n")
+    site.types(f"pravegagen init -n {site.namespace} >cluster.yaml\n")
     (site.folder / "Hello.java").write_text(block("clients.md", "java"))
     (site.folder / "pom.xml").write_text(block("clients.md", "xml"))
     subprocess.run(["sh", "-c", block("clients.md", "sh", "mvn")], cwd=site.folder, check=True)
