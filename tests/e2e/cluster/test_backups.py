@@ -198,7 +198,7 @@ def install_with_load_balancers(site: Deployment, program: str, spec: dict[str, 
     endpoint = storage_servers.start_s3(site)
     storage = {"s3": {"bucket": "my-streams", "region": "us-east-1", "credentialsSecret": "s3", "endpoint": endpoint}}
     site.types(f"{program} init -n streams >cluster.yaml\n")
-    site.edit({"PravegaCluster": {"pravega": {"longtermStorage": None}}})
+    site.edit({"RenderConfig": {"clusterDomain": site.cluster.domain}, "PravegaCluster": {"pravega": {"longtermStorage": None}}})
     site.edit({"PravegaCluster": {**spec, "externalAccess": {"enabled": True}, "pravega": {"longtermStorage": storage}}})
     site.outside = CONTROLLER_BALANCER
     site.install(program=program)
@@ -206,7 +206,7 @@ def install_with_load_balancers(site: Deployment, program: str, spec: dict[str, 
     return endpoint
 
 
-@on(Setup(namespace="streams"))
+@on(SIDE_BY_SIDE, namespace="streams")
 def test_load_balancers(site: Deployment) -> None:
     """The load balancers outlast an update and a stop, and serve nothing once a plain apply has turned external access off."""
     install_with_load_balancers(site, site.released_command(LAST_WITHOUT_EXTERNAL_LABEL), {})

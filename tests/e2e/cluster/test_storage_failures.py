@@ -35,7 +35,7 @@ from harness.volumes import install_on_ext4, volumes_of
 # The manifests of this commit keep BookKeeper's default file sizes.
 FILLING_RELEASE = "06c057b4"
 THREE_REPLICAS = {**PRAVEGA_BOOKIES, **copies(3), f"{BK}.replicas": 3, **volume_sizes(journal="2560Mi", ledger="6Gi")}
-SIDE_BY_SIDE = Setup(at_once=2)
+SIDE_BY_SIDE = Setup(at_once=2, memory_gib=16)
 
 
 def is_blocked(site: Deployment, *phrases: str) -> None:
@@ -76,18 +76,18 @@ def repair_full_journals(site: Deployment, settings: Settings) -> None:
     site.serves()
 
 
-@on(Setup())
+@on(Setup(within=SIDE_BY_SIDE))
 def test_full_journal(site: Deployment) -> None:
     """This is the input of the case `load`, so it also shows that the case can fail."""
     repair_full_journals(site, SMALL_VOLUMES)
 
 
-@on(Setup())
+@on(Setup(within=SIDE_BY_SIDE))
 def test_full_journals(site: Deployment) -> None:
     repair_full_journals(site, THREE_REPLICAS)
 
 
-@on(Setup())
+@on(Setup(within=SIDE_BY_SIDE))
 def test_full_ledgers(site: Deployment) -> None:
     """A single ledger fills the volume, so garbage collection cannot free it. The test does the work of a CSI driver when the PVC grows."""
     site.kubectl("patch", "storageclass", "standard", "-p", '{"allowVolumeExpansion": true}')
