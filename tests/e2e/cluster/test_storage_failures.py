@@ -111,8 +111,9 @@ def test_full_ledgers(site: Deployment) -> None:
 
 
 def lose_zookeeper(site: Deployment) -> None:
+    """The segment store reports nothing here, because its image waits for a bookie before it starts the JVM with the identity check."""
     data = site.volume_directory("data-zookeeper-0")
-    claims = [f"{kind}-{FIRST_BOOKIE}" for kind in ("journal", "ledger", "index")]
+    claims = [f"{kind}-{FIRST_BOOKIE}" for kind in ("journal", "ledger", "index")] + ["tier2"]
 
     @contextlib.contextmanager
     def stopped() -> Iterator[None]:
@@ -124,11 +125,11 @@ def lose_zookeeper(site: Deployment) -> None:
     with stopped():
         site.cluster.inside("sh", "-ec", 'mv "$0" "$0.backup"; mkdir "$0"', data)
         before = checksums(site, *claims)
-    is_blocked(site, f"{FIRST_BOOKIE}: MetadataMissing", f"{FIRST_STORE}: MetadataMissing", "restore ZooKeeper's volumes")
+    is_blocked(site, f"{FIRST_BOOKIE}: MetadataMissing", f"{FIRST_STORE}: NotReady", "restore ZooKeeper's volumes")
     if "PVG1915" not in (output := site.types(f"{site.command(f'apply --yes --replace={FIRST_BOOKIE}')} || true\n")):
         raise Failed(f"--replace was not blocked:\n{output}")
     if checksums(site, *claims) != before:
-        raise Failed("the bookie's files changed")
+        raise Failed("the files of the bookie or of long-term storage changed")
     with stopped():
         site.cluster.inside("sh", "-ec", 'rm -r "$0"; mv "$0.backup" "$0"', data)
     with timed("the restored ZooKeeper volume brings all events back"):
