@@ -10,7 +10,8 @@ from harness.outcomes import report, require, timed, wait_until
 from harness.prometheus import Prometheus
 from harness.replicas import sampler_of
 from harness.runner import Setup, on
-from harness.settings import AUTO_RECOVERY, BK, BOOKIE, CONFIG, LEDGERS, PV, TWO_COPIES, options
+from harness.settings import AUTO_RECOVERY, BK, BOOKIE, CONFIG, LEDGERS, PV, TWO_COPIES, ZK, options
+from harness.storage_servers import OUTSIDE
 
 ZONES = ["zone-a", "zone-b", "zone-c"]
 DAMAGED_LEDGERS = range(99990000, 99990006)
@@ -83,7 +84,8 @@ def test_damaged_ledger(site: Deployment) -> None:
     def crashed_bookies() -> list[str]:
         return [pod.name for pod in site.history.of("bookie") if site.restarts_of(pod)]
 
-    site.settings = {**TWO_COPIES, f"{BK}.replicas": 3, f"{BK}.metrics": {}, f"{PV}.pravega.metrics": {}}
+    # The update restarts ZooKeeper. With one member, that would end the session of the only controller, and the client could give up.
+    site.settings = {**TWO_COPIES, f"{ZK}.replicas": 3, f"{BK}.replicas": 3, f"{BK}.metrics": {}, f"{PV}.pravega.metrics": {}}
     with timed("7c1c3eb2 installs the cluster"):
         site.apply_manifests(site.released_command("7c1c3eb2"))
         site.await_installation()
@@ -91,6 +93,7 @@ def test_damaged_ledger(site: Deployment) -> None:
     with timed("the ledger crashes bookies"):
         damage_ledger(site)
         wait_until("two bookies have crashed", 300, lambda: "" if len(crashed_bookies()) >= 2 else "they run")
+    site.settings[f"{CONFIG}.networkPolicy.metrics"] = [{"ipBlock": {"cidr": f"{OUTSIDE}/32"}}]  # This Prometheus is not a pod.
     with timed("updated with missing-pods"):
         site.run("apply --yes --accept=missing-pods")
         site.matches_input()
