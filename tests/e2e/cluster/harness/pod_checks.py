@@ -20,10 +20,13 @@ METRIC_ENDPOINTS: dict[str, tuple[int | str, str, str]] = {
 def environment(site: Deployment, pod: Pod) -> dict[str, str]:
     """Returns the variables that the manifests give the main container, except for those from Secrets and the downward API."""
     config_maps = {one["metadata"]["name"]: one.get("data", {}) for one in site.objects if one["kind"] == "ConfigMap"}
-    variables = {}
+    variables: dict[str, str] = {}
     for source in pod.container.get("envFrom", []):
         variables.update(config_maps.get(source.get("configMapRef", {}).get("name"), {}))
-    return variables | {one["name"]: one["value"] for one in pod.container.get("env", []) if "value" in one}
+    for one in pod.container.get("env", []):
+        if "value" in one:  # The kubelet expands references to earlier variables.
+            variables[one["name"]] = re.sub(r"\$\((\w+)\)", lambda reference: variables.get(reference[1], reference[0]), one["value"])
+    return variables
 
 
 def missing_properties(pod: Pod, expected: dict[str, str]) -> list[str]:
