@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import math
 import re
 import shutil
 import sys
@@ -114,7 +115,9 @@ class Prometheus:
         return self._request("query", query=expression)
 
     def history(self, expression: str, since: float) -> list[Object]:
-        return self._request("query_range", query=expression, start=since, end=time.time(), step=INTERVAL)
+        """The steps are counted back from the present, so that the result includes the latest evaluation for any value of `since`."""
+        end = math.ceil(time.time())
+        return self._request("query_range", query=expression, start=end - int(end - since) // INTERVAL * INTERVAL, end=end, step=INTERVAL)
 
     def active(self, variant: str) -> set[str]:
         """Returns the names of the alerts that are pending or firing now."""
