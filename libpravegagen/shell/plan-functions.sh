@@ -72,7 +72,7 @@ read_fields() {
 # Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
 poll() {
   local waiting seen='|' since=$SECONDS rejections=0 advice checks logs
-  started=$SECONDS target='' next_ordinal=0 stopped='' is_announced=''
+  started=$SECONDS target='' next_ordinal=0 ready_since='' stopped='' is_announced=''
   until waiting='' advice='' checks=fresh logs='' && "$@"; do
     if [ -z "$waiting" ]; then
       ((++rejections < 6)) || exit 1

@@ -344,6 +344,11 @@ stop_ready_pod() {
   missing_pod "$reason"
 }
 
+# Usage: are_available READY_PODS. It requires read_workload. The status can be late, so this also measures minReadySeconds.
+are_available() {
+  if ((min_ready > 0 && available < $1)); then ((SECONDS - ${ready_since:=$SECONDS} > min_ready)); else ready_since=''; fi
+}
+
 # Usage: replace_pods SET ascending|descending|restart ENSEMBLE_SIZE PEER:COUNT... src/execution/pod_order.cc explains the order.
 replace_pods() {
   local i n lowest_down='' ready_pods=0 next='' down='' broken='' crashed='' is_doubted='' has_old='' outdated='' old=() returns=() is_in_order=false
@@ -380,8 +385,9 @@ replace_pods() {
   if [[ $next && ${old[next]} && ${returns[next]} && ${states[next]} != ready ]]; then
     stop_pod "$1-$next" "${uids[next]}" || return
   elif [ -n "$down" ]; then
+    ready_since=''
     await_pod "$1" "$down" || return
-  elif ((min_ready > 0 && available < ready_pods)); then
+  elif ! are_available "$ready_pods"; then
     not_yet 'A pod has not been ready for minReadySeconds yet' || return
   elif [ -n "$next" ]; then
     [[ $policy == Parallel/* ]] || ((running <= desired)) || not_yet 'A scale-down has not finished' || return
@@ -393,6 +399,6 @@ replace_pods() {
     [ -z "$waiting" ]
     return
   fi
-  next_ordinal=$((next + 1))
+  next_ordinal=$((next + 1)) ready_since=''
   not_yet "Pod/$1-$next is not ready"
 }

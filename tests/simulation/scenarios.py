@@ -86,6 +86,7 @@ DEPLOYMENTS = (
 )
 
 CONFIGURE_ZOOKEEPER = Change("configure ZooKeeper", {ZK: {"config": {"tickTime": 3000}}}, writes=2)
+ADD_VOLUME = Change("add a ledger volume", {BK: {"options": {"ledgerDirectories": "/bk/ledgers,/bk/ledgers1"}}}, writes=8, is_one_way=True)
 SECOND_CHANGES = {ZK: Change("configure ZooKeeper again", {ZK: {"config": {"tickTime": 2500}}}, writes=5),
                   BK: Change("annotate the bookies", {BK: {"annotations": {"a": "b"}}}, writes=9),
                   PV: Change("annotate the segment stores", {PV: {"pravega": {"segmentStorePodAnnotations": {"a": "b"}}}})}
@@ -128,7 +129,7 @@ def bookie_changes(deployment):
                restart("bookie"),
                Change("expand the ledger volumes", {BK: {"storage": {"ledgerVolumeClaimTemplate": volume("40Gi")}}}, writes=7, is_one_way=True)]
     if "mode=operator" not in deployment.config:
-        changes.append(Change("add a ledger volume", {BK: {"options": {"ledgerDirectories": "/bk/ledgers,/bk/ledgers1"}}}, writes=8, is_one_way=True))
+        changes.append(ADD_VOLUME)
     if deployment.replication > 1:
         changes += [scale(BK, replicas - 2, 28), replace("bk-bookie-b-1" if "rackAwareness" in spec else "bk-bookie-1")]
     return changes

@@ -1,11 +1,14 @@
 """Runs directed scenarios through every executor, with the invariants in force."""
 
+import itertools
 import unittest
+from datetime import datetime
 from unittest import mock
 
 import events
 import pytest
 from cluster import ApiError
+from cluster.api_server import EPOCH
 from cluster.kubectl import Kubectl
 from cluster.objects import PVC, has_condition, is_deleting, merged
 from cluster.pods import PodFault
@@ -13,6 +16,7 @@ from cluster.resources import BK, PV, ZK, resource
 from cluster.zookeeper import Ensemble
 from scenario_case import ScenarioCase, crash
 from scenarios import (
+    ADD_VOLUME,
     ALL_KINDS,
     BOOKKEEPER,
     CONFIGURE_ZOOKEEPER,
@@ -54,6 +58,17 @@ class Scenarios(ScenarioCase):
         self.cluster.delete("Pod", "zk-0")
         self.assert_blocked("zk-0")
         self.assertEqual(self.writes("delete Pod/"), [])
+
+    def test_rollout_measures_min_ready_seconds_while_the_status_is_late(self):
+        """Until every bookie has the new PVC, the controller does not count a replaced bookie as available."""
+        self.start(HARDENED, ADD_VOLUME)
+        self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
+        deleted = {line.removeprefix("delete Pod/"): time for time, line in self.world.trace if line.startswith("delete Pod/bk-bookie")}
+        self.assertEqual(len(deleted), HARDENED.specs[BK]["replicas"])
+        for previous, following in itertools.pairwise(deleted):
+            (ready,) = self.cluster.get("Pod", previous)["status"]["conditions"]
+            ready_at = datetime.fromisoformat(ready["lastTransitionTime"]).timestamp() - EPOCH.timestamp()
+            self.assertGreater(deleted[following] - ready_at, 20, format_trace(self.world))
 
     def test_foreign_finalizers_are_kept(self):
         keys = ("Service", "zk-client"), ("ConfigMap", "zk-configmap")

@@ -11,6 +11,7 @@ from cluster.objects import PVC, at, is_ready, merged
 from cluster.resources import BK, PV, ZK
 from scenario_case import ScenarioCase
 from scenarios import (
+    ADD_VOLUME,
     BOOKKEEPER,
     CONFIGURE_ZOOKEEPER,
     HARDENED,
@@ -35,7 +36,6 @@ pytestmark = pytest.mark.usefixtures("driver")
 STORES = "pravega-pravega-segment-store"
 EPHEMERAL = Deployment("ephemeral members", merged(ZOOKEEPER.specs, {ZK: {"storageType": "ephemeral"}}))
 MORE_CONTROLLERS = Change("add a controller", {PV: {"pravega": {"controllerReplicas": 3}}})
-ADD_VOLUME = Change("add a ledger volume", {BK: {"options": {"ledgerDirectories": "/bk/ledgers,/bk/ledgers1"}}})
 
 
 class Incidents(ScenarioCase):

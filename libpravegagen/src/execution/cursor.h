@@ -18,6 +18,7 @@ struct KnownPods {
 
 struct Cursor {
   std::int64_t next_ordinal = 0;    // An action that ascends has handled the pods below this ordinal.
+  std::int64_t ready_since = 0;     // Since this time, the awaited pods are ready, but the status does not count all as available.
   bool skips_stage = false;         // SkipIfGone sets it.
   std::string restart_record = {};  // The annotation of a restart, as this action last read it.
   KnownPods pods = {};

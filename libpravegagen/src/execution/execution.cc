@@ -11,6 +11,7 @@ namespace pvg::execution {
 
 Execution::Execution(const Value& saved)
     : cursor_{.next_ordinal = std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"})),
+              .ready_since = integer_at(saved, {"readySince"}),
               .restart_record = std::string(saved.text_at("restartRecord")),
               .pods = {std::string(saved.text_at("stoppedPod"))}},
       seen_states_(items(at(saved, "seenStates"))),
@@ -35,6 +36,7 @@ Value Execution::saved() const {
   for (const std::string& name : cursor_.pods.ignored) ignored.emplace_back(name);
   return Value::map({{"tasks", std::move(list)},
                      {"nextOrdinal", cursor_.next_ordinal},
+                     {"readySince", cursor_.ready_since},
                      {"stoppedPod", cursor_.pods.stopped},
                      {"ignoredPods", std::move(ignored)},
                      {"reportedStores", members(cursor_.pods.logs.reported)},

@@ -45,9 +45,8 @@ class PodOrder {
   Outcome next() {
     if (const Slot* broken = broken_pod()) return stop_pod(action_, broken->pod.tree(), pods_, cursor_.pods.logs, cluster_, policy_);
     const auto down = std::ranges::find_if(slots_, &Slot::is_awaited);
-    const bool are_available = set_.available_pods() >= std::ranges::count_if(pods_, is_ready_pod);
-    if (down == slots_.end() && !are_available && integer_at(set_.tree(), {"spec", "minReadySeconds"}) > 0)
-      return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
+    if (down != slots_.end()) cursor_.ready_since = 0;
+    if (down == slots_.end() && !are_available()) return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
     const auto next = std::ranges::find_if(slots_, &Slot::is_pending);
     if (next == slots_.end()) return finish();
     if (!next->is_old) return next->wait;
@@ -75,6 +74,19 @@ class PodOrder {
     return std::ranges::count(split(cursor_.restart_record, ' '), pod.uid()) > 0;
   }
 
+  // Whether the ready pods have been ready for minReadySeconds. While the controller's syncs fail, as they do until every pod has a new
+  // PVC, its backoff can delay the status by 17 minutes. The executor therefore measures the time too, if it has a clock.
+  [[nodiscard]] bool are_available() {
+    const std::int64_t required = integer_at(set_.tree(), {"spec", "minReadySeconds"});
+    if (required <= 0 || set_.available_pods() >= std::ranges::count_if(pods_, is_ready_pod)) {
+      cursor_.ready_since = 0;
+      return true;
+    }
+    const std::int64_t now = cursor_.pods.logs.now;
+    if (cursor_.ready_since <= 0) cursor_.ready_since = now;
+    return now > cursor_.ready_since && now - cursor_.ready_since > required;
+  }
+
   // An old pod that is down goes first, because the change can be its fix. If the new revision seems to be broken too, a pod that might
   // recover by itself is left alone.
   [[nodiscard]] const Slot* broken_pod() const {
@@ -89,7 +101,10 @@ class PodOrder {
   }
 
   Outcome advance(const Slot& slot, Outcome out) {
-    if (deletes_pod(out)) cursor_.next_ordinal = slot.ordinal + 1;
+    if (deletes_pod(out)) {
+      cursor_.next_ordinal = slot.ordinal + 1;
+      cursor_.ready_since = 0;
+    }
     return out;
   }
 

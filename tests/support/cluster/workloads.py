@@ -54,10 +54,14 @@ def create_pod(cluster, workload, name):
     schedule(cluster, pod)
 
 
+def sync_fails(workload, pods, mounts):
+    """The controller cannot add a volume to an existing pod, and that error ends its work before the rolling update."""
+    return any(pod and not set(claim_names(workload, pod.name)) <= set(mounts[pod.uid]) for pod in pods)
+
+
 def next_pod_to_update(workload, pods, mounts):
     """Returns the pod that a rolling update deletes next, if any. The list has one pod or None for each desired ordinal."""
-    # The controller cannot add a volume to an existing pod, and that error ends its work before the rolling update.
-    if updates_on_delete(workload) or any(pod and not set(claim_names(workload, pod.name)) <= set(mounts[pod.uid]) for pod in pods):
+    if updates_on_delete(workload) or sync_fails(workload, pods, mounts):
         return None
     if not is_parallel(workload) and not all(map(is_ready, pods)):
         return None
@@ -99,7 +103,9 @@ def update_status(cluster, workload, just_started=()):
     current = at(workload, "status", "currentRevision") or workload.revision
     if not updates_on_delete(workload) and revisions.count(workload.revision) == len(ready) == len(pods) == workload["spec"]["replicas"]:
         current = workload.revision
-    available = [name for name in ready if name not in just_started or not workload["spec"].get("minReadySeconds")]
+    # After a failed sync, the controller does not return when minReadySeconds has passed, but only after a backoff of up to 1,000 s.
+    uncounted = {pod.name for pod in pods if pod.revision == workload.revision} if sync_fails(workload, pods, cluster.mounts) else just_started
+    available = [name for name in ready if name not in uncounted or not workload["spec"].get("minReadySeconds")]
     optional = {"readyReplicas": len(ready), "updatedReplicas": revisions.count(workload.revision), "currentReplicas": revisions.count(current)}
     status = {"observedGeneration": workload["metadata"]["generation"], "replicas": len(pods), "availableReplicas": len(available),
               "updateRevision": workload.revision, "currentRevision": current, **{key: count for key, count in optional.items() if count}}
