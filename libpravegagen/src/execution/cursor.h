@@ -14,11 +14,12 @@ struct KnownPods {
   std::string stopped = {};               // The ready pod that was stopped last, until it is ready again. It is always awaited.
   std::vector<std::string> ignored = {};  // With missing-pods, these pods are no longer awaited.
   KnownLogs logs = {};
+  std::string ready_digest = {};  // Identifies the ready pods of a StatefulSet that waits for minReadySeconds, and when they became ready.
+  std::int64_t ready_since = 0;   // The first read that showed this digest.
 };
 
 struct Cursor {
   std::int64_t next_ordinal = 0;    // An action that ascends has handled the pods below this ordinal.
-  std::int64_t ready_since = 0;     // Since this time, the awaited pods are ready, but the status does not count all as available.
   bool skips_stage = false;         // SkipIfGone sets it.
   std::string restart_record = {};  // The annotation of a restart, as this action last read it.
   KnownPods pods = {};

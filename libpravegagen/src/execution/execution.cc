@@ -11,13 +11,14 @@ namespace pvg::execution {
 
 Execution::Execution(const Value& saved)
     : cursor_{.next_ordinal = std::max(std::int64_t{0}, integer_at(saved, {"nextOrdinal"})),
-              .ready_since = integer_at(saved, {"readySince"}),
               .restart_record = std::string(saved.text_at("restartRecord")),
               .pods = {std::string(saved.text_at("stoppedPod"))}},
       seen_states_(items(at(saved, "seenStates"))),
       progressed_at_(integer_at(saved, {"progressedAt"})),
       worked_at_(integer_at(saved, {"workedAt"})) {
   cursor_.pods.logs = {members(at(saved, "reportedStores")), members(at(saved, "offlineContainers")), integer_at(saved, {"watchedSince"})};
+  cursor_.pods.ready_digest = saved.text_at("readyDigest");
+  cursor_.pods.ready_since = std::max(std::int64_t{0}, integer_at(saved, {"readySince"}));
   for (const Value& name : items(at(saved, "ignoredPods"))) {
     if (name.is_string()) cursor_.pods.ignored.push_back(name.string());
   }
@@ -36,9 +37,10 @@ Value Execution::saved() const {
   for (const std::string& name : cursor_.pods.ignored) ignored.emplace_back(name);
   return Value::map({{"tasks", std::move(list)},
                      {"nextOrdinal", cursor_.next_ordinal},
-                     {"readySince", cursor_.ready_since},
                      {"stoppedPod", cursor_.pods.stopped},
                      {"ignoredPods", std::move(ignored)},
+                     {"readyDigest", cursor_.pods.ready_digest},
+                     {"readySince", cursor_.pods.ready_since},
                      {"reportedStores", members(cursor_.pods.logs.reported)},
                      {"offlineContainers", members(cursor_.pods.logs.offline)},
                      {"watchedSince", cursor_.pods.logs.watched_since},

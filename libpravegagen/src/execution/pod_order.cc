@@ -7,6 +7,7 @@
 #include "execution/conditions.h"
 #include "execution/pod_stop.h"
 #include "live/views.h"
+#include "model/checksum.h"
 #include "text/trim.h"
 
 namespace pvg::execution {
@@ -45,7 +46,6 @@ class PodOrder {
   Outcome next() {
     if (const Slot* broken = broken_pod()) return stop_pod(action_, broken->pod.tree(), pods_, cursor_.pods.logs, cluster_, policy_);
     const auto down = std::ranges::find_if(slots_, &Slot::is_awaited);
-    if (down != slots_.end()) cursor_.ready_since = 0;
     if (down == slots_.end() && !are_available()) return {Verdict::wait, "A pod has not been ready for minReadySeconds yet"};
     const auto next = std::ranges::find_if(slots_, &Slot::is_pending);
     if (next == slots_.end()) return finish();
@@ -78,13 +78,17 @@ class PodOrder {
   // PVC, its backoff can delay the status by 17 minutes. The executor therefore measures the time too, if it has a clock.
   [[nodiscard]] bool are_available() {
     const std::int64_t required = integer_at(set_.tree(), {"spec", "minReadySeconds"});
-    if (required <= 0 || set_.available_pods() >= std::ranges::count_if(pods_, is_ready_pod)) {
-      cursor_.ready_since = 0;
-      return true;
+    if (required <= 0 || set_.available_pods() >= std::ranges::count_if(pods_, is_ready_pod)) return true;
+    std::string starts;
+    for (const Slot& slot : slots_) {
+      if (slot.pod.is_ready()) starts += concat({slot.pod.uid(), slot.pod.condition("Ready").since()});
     }
-    const std::int64_t now = cursor_.pods.logs.now;
-    if (cursor_.ready_since <= 0) cursor_.ready_since = now;
-    return now > cursor_.ready_since && now - cursor_.ready_since > required;
+    KnownPods& known = cursor_.pods;
+    if (std::string digest = checksum(starts); digest != known.ready_digest || known.ready_since == 0) {
+      known.ready_digest = std::move(digest);
+      known.ready_since = known.logs.now;
+    }
+    return known.logs.now - known.ready_since > required;
   }
 
   // An old pod that is down goes first, because the change can be its fix. If the new revision seems to be broken too, a pod that might
@@ -101,10 +105,7 @@ class PodOrder {
   }
 
   Outcome advance(const Slot& slot, Outcome out) {
-    if (deletes_pod(out)) {
-      cursor_.next_ordinal = slot.ordinal + 1;
-      cursor_.ready_since = 0;
-    }
+    if (deletes_pod(out)) cursor_.next_ordinal = slot.ordinal + 1;
     return out;
   }
 
