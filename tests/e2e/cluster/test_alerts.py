@@ -13,7 +13,7 @@ from harness.monitored import install_monitored, prometheus_of, use_monitored_in
 from harness.outcomes import check, report, timed, wait_until
 from harness.prometheus import SPEEDUP, Prometheus
 from harness.runner import Setup, on
-from harness.settings import BK, CERT_MANAGER, CONFIG, TLS, Settings, options
+from harness.settings import BK, CERT_MANAGER, CONFIG, PRAVEGA_ZOOKEEPER, TLS, Settings, options
 
 # AutoRecovery waits up to five minutes before it retries a ledger. That time must shrink with the rules.
 # The image ignores this setting in `options`, so it is passed as a system property.
@@ -153,8 +153,8 @@ def test_health(site: Deployment) -> None:
 
 @on(Setup(within=SIDE_BY_SIDE))
 def test_certificate_alerts(site: Deployment) -> None:
-    """Only ZooKeeper and the controllers run, because only they restart to load a certificate. Only the certificate alerts are evaluated."""
-    use_monitored_input(site, {**CERT_MANAGER, **TLS, f"{CONFIG}.monitoring.podMonitor": False})
+    """Only the controllers and Pravega's ZooKeeper image run, because only they restart to load a certificate. No other alert is evaluated."""
+    use_monitored_input(site, {**CERT_MANAGER, **TLS, **PRAVEGA_ZOOKEEPER, f"{CONFIG}.monitoring.podMonitor": False})
     (site.folder / "bookies.yaml").write_text(BOOKIES)
     bookies = json.loads(site.types(f"pravegagen render -n {site.namespace} -o json bookies.yaml 2>/dev/null"))
     site.objects += [one for one in bookies if one["kind"] in ("Certificate", "PrometheusRule")]
