@@ -5,7 +5,7 @@ import re
 import subprocess
 
 from harness import storage_servers
-from harness.cluster import ROOT
+from harness.cluster import ROOT, path_of
 from harness.deployment import Deployment
 from harness.gallery import apply_combination, endures_failures, node_port_address
 from harness.outcomes import wait_until
@@ -13,7 +13,8 @@ from harness.runner import Setup, on
 from harness.settings import CONFIG, CONTROLLER, FIRST_STORE, STORAGE
 from harness.shipped_images import SHIPPED_PRAVEGA, expect_java, import_shipped_pravega
 
-SIDE_BY_SIDE = Setup(0, at_once=2, memory_gib=19)
+# Beside a running deployment, the compiler of the storage server would get almost no CPU time.
+SIDE_BY_SIDE = Setup(0, at_once=2, prepare=lambda _: path_of("fake-gcs-server"), memory_gib=19)
 
 
 def add_zones_and_pool(site: Deployment) -> None:
