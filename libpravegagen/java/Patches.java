@@ -17,7 +17,7 @@ import javassist.expr.ExprEditor;
 import javassist.expr.MethodCall;
 
 /**
- * Inserts one call into each of four classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
+ * Inserts calls into four classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
  * REST servers need it.
  */
 final class Patches {
@@ -33,7 +33,7 @@ final class Patches {
     private Patches() {}
 
     static void patchSegmentStore() {
-        install(pool -> define(withEpochSkips(pool.get(JOURNAL)), ChunkStorage.class));
+        install(pool -> define(withFirstChunkRetries(withEpochSkips(pool.get(JOURNAL))), ChunkStorage.class));
         install(pool -> define(withSmallerBacklog(pool.get(TRACKER)), ServerConnection.class));
         install(pool -> {
             if (pool.find(AZURE) != null) define(withBlockLimits(pool.get(AZURE)), AzureClient.class);
@@ -69,6 +69,12 @@ final class Patches {
             return journal;
         }
         throw new NotFoundException("the loop over the epochs");
+    }
+
+    /** The arguments are the transaction, a map of offsets, the segment, its previous chunk, the new chunk and its offset. */
+    private static CtClass withFirstChunkRetries(CtClass journal) throws CannotCompileException, NotFoundException {
+        journal.getDeclaredMethod("applyChunkAddition").insertBefore("if ($4.isEmpty() && $6 == 0L) pravegagen.FirstChunks.dropFailedWrites($1, $3);");
+        return journal;
     }
 
     /** doWrite has just read the blob's properties into its variable `metadata`. */

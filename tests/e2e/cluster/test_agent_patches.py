@@ -49,11 +49,28 @@ def test_scan_finds_a_file_on_the_second_page(servers, storage):
     assert re.findall(r"skips the epochs (\d+) to (\d+)", restarts(cluster, 0, 1000)) == [("2", "499"), ("501", "1000")]
 
 
-def test_recoveries_are_those_of_pravega(servers):
+def recoveries(servers, *arguments):
+    """Returns the output without the agent and with it."""
     cluster = Cluster(servers)
     with tempfile.TemporaryDirectory(dir="/dev/shm") as directory:
-        runs = [cluster.program("io.pravega.storage.filesystem.Recoveries", f"{directory}/{has_agent}", 100, has_agent=has_agent) for has_agent in (False, True)]
-        plain, patched = (finish(run, seconds=600) for run in runs)
+        runs = [cluster.program("io.pravega.storage.filesystem.Recoveries", f"{directory}/{has_agent}", *arguments, has_agent=has_agent)
+                for has_agent in (False, True)]
+        return [finish(run, seconds=600) for run in runs]
+
+
+def test_recovery_after_lost_replies_has_the_acknowledged_bytes(servers):
+    def contents(output, state):
+        return [re.findall(r"bytes=\d+/-?\d+", line) or line for line in re.findall(rf"(?m)^seed \d+, {state}: .*", output)]
+
+    plain, patched = recoveries(servers, 200, "lost-replies")
+    print(f"\nwithout the agent, {plain.count('Chunk count must be 0')} of 200 recoveries fail")
+    assert "Chunk count must be 0" in plain
+    assert len(contents(patched, "written")) == 200
+    assert contents(patched, "recovered") == contents(patched, "written")
+
+
+def test_recoveries_are_those_of_pravega(servers):
+    plain, patched = recoveries(servers, 100)
     expected = re.findall(r"(?m)^seed .*", plain)
     assert re.findall(r"(?m)^seed .*", patched) == expected
     complete = [line for line in expected if "failed with" not in line]

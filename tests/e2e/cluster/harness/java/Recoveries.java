@@ -3,6 +3,8 @@ package io.pravega.storage.filesystem;
 import io.pravega.segmentstore.storage.SegmentHandle;
 import io.pravega.segmentstore.storage.SegmentRollingPolicy;
 import io.pravega.segmentstore.storage.chunklayer.AbstractTaskQueueManager;
+import io.pravega.segmentstore.storage.chunklayer.ChunkHandle;
+import io.pravega.segmentstore.storage.chunklayer.ChunkStorageException;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorage;
 import io.pravega.segmentstore.storage.chunklayer.ChunkedSegmentStorageConfig;
 import io.pravega.segmentstore.storage.chunklayer.GarbageCollector;
@@ -14,6 +16,7 @@ import io.pravega.segmentstore.storage.metadata.SegmentMetadata;
 import io.pravega.segmentstore.storage.mocks.InMemoryMetadataStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +32,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * `Recoveries DIRECTORY SEEDS` prints the metadata and the bytes that each new owner of a segment container recovers from a file system.
+ * `Recoveries DIRECTORY SEEDS [lost-replies]` prints the metadata and the bytes that each new owner of a segment container recovers from a
+ * file system. With `lost-replies`, some writes to the journal fail after they were stored, and one successor recovers.
  *
  * All owners run on one thread, so a seed decides the result. An owner can stop before any write. It is then dead, or it is stale and
  * continues while later owners read the journals.
@@ -44,6 +48,7 @@ public class Recoveries {
     final List<Owner> stale = new ArrayList<>();
     SnapshotInfo snapshot;
     long epoch;
+    boolean losesReplies;
 
     Recoveries(Path root, int seed) {
         this.root = root;
@@ -67,9 +72,20 @@ public class Recoveries {
         int writesLeft;
         int interruptions = 12;  // A recovery would follow a stale owner that never stops.
         boolean isDead;
+        boolean losesReply;
 
         Owner() throws Exception {
-            var files = new FileSystemChunkStorage(FileSystemStorageConfig.builder().with(FileSystemStorageConfig.ROOT, root.toString()).build(), this, executor);
+            var settings = FileSystemStorageConfig.builder().with(FileSystemStorageConfig.ROOT, root.toString()).build();
+            // The agent takes a subclass for a plugin, and skips no epochs on it.
+            var files = !losesReplies ? new FileSystemChunkStorage(settings, this, executor) : new FileSystemChunkStorage(settings, this, executor) {
+                @Override
+                protected int doWrite(ChunkHandle chunk, long offset, int length, InputStream data) throws ChunkStorageException {
+                    int written = super.doWrite(chunk, offset, length, data);
+                    boolean isJournal = chunk.getChunkName().matches(".*_sysjournal.*file\\d+");
+                    if (losesReply && isJournal) throw new IllegalStateException("the reply is lost");
+                    return written;
+                }
+            };
             storage = new ChunkedSegmentStorage(0, files, new InMemoryMetadataStore(config, executor), executor, config);
             storage.initialize(own);
             // The log of the container fences these two, but nothing fences a stale owner's files.
@@ -131,6 +147,21 @@ public class Recoveries {
                     : storage.write(segment, info.getLength(), new ByteArrayInputStream(data), data.length, null)));
         }
 
+        /** Repeats the write until it is acknowledged, as the writer of a segment container does. */
+        void appendWithLostReplies() {
+            String name = storage.getSystemJournal().getSystemSegments()[choices.nextInt(4)];
+            byte[] data = new byte[1 + choices.nextInt(100)];
+            choices.nextBytes(data);
+            SegmentHandle segment = await(storage.openWrite(name));
+            long length = await(storage.getStreamSegmentInfo(name, null)).getLength();
+            boolean isAcknowledged = false;
+            while (!isAcknowledged) {
+                losesReply = choices.nextInt(3) == 0;
+                CompletableFuture<Void> write = storage.write(segment, length, new ByteArrayInputStream(data), data.length, null);
+                isAcknowledged = await(losesReply ? write.handle((done, failure) -> failure == null) : write.thenApply(done -> true));
+            }
+        }
+
         /** The name of a chunk ends with a random UUID. */
         String recovered() {
             StringBuilder out = new StringBuilder();
@@ -178,9 +209,27 @@ public class Recoveries {
         owners.forEach(owner -> owner.executor.shutdownNow());
     }
 
+    void runWithLostReplies(int seed) throws Exception {
+        losesReplies = true;
+        epoch++;
+        Owner first = new Owner();
+        first.await(first.current);
+        for (int writes = 1 + random.nextInt(16); writes > 0; writes--) first.appendWithLostReplies();
+        System.out.printf("seed %d, written: %s%n", seed, first.recovered());
+        epoch++;
+        Owner second = new Owner();
+        Throwable failure = second.await(second.current.handle((done, error) -> error));
+        System.out.printf("seed %d, recovered: %s%n", seed, failure == null ? second.recovered() : failure);
+        List.of(first, second).forEach(owner -> owner.executor.shutdownNow());
+    }
+
     public static void main(String[] arguments) {
         try {
-            for (int seed = 0; seed < Integer.parseInt(arguments[1]); seed++) new Recoveries(Path.of(arguments[0], "seed" + seed), seed).run(seed);
+            for (int seed = 0; seed < Integer.parseInt(arguments[1]); seed++) {
+                Recoveries recoveries = new Recoveries(Path.of(arguments[0], "seed" + seed), seed);
+                if (arguments.length > 2) recoveries.runWithLostReplies(seed);
+                else recoveries.run(seed);
+            }
         } catch (Exception failure) {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
