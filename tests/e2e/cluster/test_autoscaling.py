@@ -28,7 +28,16 @@ DRAIN_RATE = "10mibps"  # in the units of tc
 DRAINED_BYTES = 640 << 20  # At that rate, the copy takes about a minute.
 # Pravega deletes ledgers only up to a checkpoint, so these options leave enough data for a long drain.
 NO_CHECKPOINTS = {"durablelog.checkpoint.commit.count.min": 10**6, "durablelog.checkpoint.commit.threshold.count": 10**6}
-SIDE_BY_SIDE = Setup(at_once=2, prepare=install_operator)
+
+
+def prepare(site: Deployment) -> None:
+    """Compiles the metrics servers first. Beside a compiler, a segment store can start for longer than the shortened scale-up window."""
+    for program in ("metrics-server", "prometheus-adapter"):
+        path_of(program)
+    install_operator(site)
+
+
+SIDE_BY_SIDE = Setup(at_once=2, prepare=prepare)
 
 
 def serve_metrics(site: Deployment, program: str, group: str, port: int, *flags: str) -> None:
