@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -40,6 +41,7 @@ public class Workload {
     static final ReaderGroupManager groups = ReaderGroupManager.withScope(SCOPE, CONFIG);
     static final ByteBufferSerializer BYTES = new ByteBufferSerializer();
     static final List<String> finished = new CopyOnWriteArrayList<>();
+    static final AtomicInteger finishedStreams = new AtomicInteger();
 
     static void require(boolean holds, String problem) {
         if (!holds) throw new IllegalStateException(problem);
@@ -291,7 +293,8 @@ public class Workload {
 
     static void eachOfMany(Consumer<String> task) {
         ExecutorService pool = Executors.newFixedThreadPool(16);
-        CompletableFuture.allOf(IntStream.range(0, MANY_STREAMS).mapToObj(i -> CompletableFuture.runAsync(() -> task.accept("many-" + i), pool))
+        CompletableFuture.allOf(IntStream.range(0, MANY_STREAMS)
+                .mapToObj(i -> CompletableFuture.runAsync(() -> task.accept("many-" + i), pool).thenRun(finishedStreams::incrementAndGet))
                 .toArray(CompletableFuture[]::new)).join();
     }
 
@@ -343,7 +346,8 @@ public class Workload {
     }
 
     static synchronized void print(String state) {
-        System.out.printf("load: {\"state\": \"%s\", \"finished\": %s}%n", state.replaceAll("[\"\\\\\\s]", " "), finished);
+        System.out.printf("load: {\"state\": \"%s\", \"streams\": %s, \"finished\": %s}%n",
+                state.replaceAll("[\"\\\\\\s]", " "), finishedStreams, finished);
         if (!state.equals("running")) Runtime.getRuntime().halt(0);
     }
 
