@@ -93,16 +93,16 @@ void audit_mount(std::string_view volume, std::string_view path, const Value* us
   if (!volumes.contains(volume)) {
     report(Code::mount_without_volume, user, "name", volume,
            "the volumeMount at " + std::string(path) + " refers to volume \"" + std::string(volume) + "\", which the pod does not define",
-           "", findings);
+           "correct the name, or add this volume", findings);
   }
   if (path.empty() || path.find(':') != std::string_view::npos) {
     report(Code::illegal_mount_path, user, "mountPath", path,
            "the mount path \"" + std::string(path) + "\" of volume \"" + std::string(volume) +
                (path.empty() ? "\" must not be empty" : "\" must not contain ':'"),
-           "", findings);
+           "use an absolute path without ':'", findings);
   } else if (!paths.insert(path)) {
-    report(Code::illegal_mount_path, user, "mountPath", path, "two volumes in the same container are mounted at " + std::string(path), "",
-           findings);
+    report(Code::illegal_mount_path, user, "mountPath", path, "two volumes in the same container are mounted at " + std::string(path),
+           "use a different path for each volume", findings);
   }
 }
 

@@ -40,7 +40,8 @@ class Findings {
   [[nodiscard]] bool has_text(std::string_view key, std::string_view text) const;
   // The first member with this key, or the spec as a whole if there is none.
   [[nodiscard]] FieldPath path_to_key(std::string_view key) const;
-  // The option that asks for a volume of this name, or at this path, in its text (resources/text_volumes.h); else the spec as a whole.
+  // The option that asks for a volume of this name or at this path (resources/text_volumes.h), or that lists the path as a bookie's
+  // directory. If there is none, the spec as a whole.
   [[nodiscard]] FieldPath path_to_volume(std::string_view name_or_path) const;
 
  private:

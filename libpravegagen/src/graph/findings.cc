@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "graph/audit_pod.h"
+#include "text/trim.h"
 #include "value/diagnostic_at.h"
 
 namespace pvg::detail {
@@ -78,7 +79,11 @@ FieldPath Findings::path_to_volume(std::string_view name_or_path) const {
   const auto asks = [&](std::string_view k, const Value& v) {
     return k.ends_with("VolumeMounts") && v.is_string() && v.string().find(name_or_path) != std::string::npos;
   };
-  return find_path(node_.origin->root, asks, path) ? path : FieldPath{"spec"};
+  const auto lists_directory = [&](std::string_view key, const Value& value) {
+    return key.ends_with("Directories") && value.is_string() && std::ranges::count(split(value.string(), ','), name_or_path) > 0;
+  };
+  const Value& root = node_.origin->root;
+  return find_path(root, asks, path) || find_path(root, lists_directory, path) ? path : FieldPath{"spec"};
 }
 
 FieldPath Findings::path_to(const Value& value, std::string_view member) const {
