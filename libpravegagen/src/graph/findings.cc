@@ -1,8 +1,10 @@
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <utility>
 
 #include "graph/audit_pod.h"
+#include "resources/text_volumes.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
 
@@ -76,8 +78,12 @@ FieldPath Findings::path_to_key(std::string_view key) const {
 
 FieldPath Findings::path_to_volume(std::string_view name_or_path) const {
   FieldPath path;
-  const auto asks = [&](std::string_view k, const Value& v) {
-    return k.ends_with("VolumeMounts") && v.is_string() && v.string().find(name_or_path) != std::string::npos;
+  const auto matches = [&](const TextVolume& volume) { return volume.name == name_or_path || volume.mount_path == name_or_path; };
+  const auto asks = [&](std::string_view key, const Value& value) {
+    using enum TextVolume::Source;
+    return value.is_string() && std::ranges::any_of(std::array{host_path, empty_dir, config_map}, [&](TextVolume::Source source) {
+             return key == text_volumes_option(source) && std::ranges::any_of(parse_text_volumes(value.string(), source).volumes, matches);
+           });
   };
   const auto lists_directory = [&](std::string_view key, const Value& value) {
     return key.ends_with("Directories") && value.is_string() && std::ranges::count(split(value.string(), ','), name_or_path) > 0;
