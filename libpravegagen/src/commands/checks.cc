@@ -8,6 +8,7 @@
 #include "commands/overlay.h"
 #include "effective/access_rules.h"
 #include "effective/address_lookup.h"
+#include "effective/certificate_namespace.h"
 #include "effective/graph_rules.h"
 #include "effective/server_rules.h"
 #include "graph/audit.h"
@@ -143,6 +144,8 @@ constexpr Check<Run> kObjectChecks[] = {
     {{}, Inputs::new_only,
      [](auto& in, auto& c) { effective::check_access({in.program, in.links, in.config, in.graph, in.servers(), in.mode}, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_external_addresses(in.graph, in.config, in.servers(), c.diagnostics); }},
+    {Mode::hardened, Inputs::new_only,
+     [](auto& in, auto& c) { check_certificate_namespaces(in.program, in.config, in.servers(), c.diagnostics); }},
     {{}, Inputs::new_only, [](auto& in, auto& c) { survival::check_placement(in.config, in.platform, in.graph, c.diagnostics); }},
     {{}, Inputs::new_only, check_assertions},
 };

@@ -257,23 +257,10 @@ void check_dns_names(const PravegaResource& resource, bool has_issuer, Diagnosti
   check("segmentStore", value_or_empty(tls.dns_names).segment_store, value_or_empty(tls.static_tls).segment_store_secret);
 }
 
-// The segment stores advertise a name that contains their namespace.
-void check_certificate_namespace(const PravegaResource& resource, Diagnostics& diagnostics) {
-  const PravegaTls& tls = value_or_empty(resource.spec.tls);
-  const bool has_certificate = !value_or_empty(value_or_empty(tls.static_tls).segment_store_secret).empty();
-  const bool has_other_names =
-      value_or_empty(tls.dns_names).segment_store.has_value() || value_or_empty(resource.spec.external_access).enabled.value_or(false);
-  if (!resource.namespace_.empty() || !has_certificate || has_other_names) return;
-  diagnostics.add(diagnostic_at(*resource.document, Severity::warning, Code::no_namespace, {"metadata", "namespace"},
-                                "without a namespace, the Certificates lack the servers' full DNS names, so clients would reject them",
-                                "set `metadata.namespace` or pass `--namespace`"));
-}
-
 void check_certificates(const Program& program, const RunConfig& config, Diagnostics& diagnostics) {
   for (const PravegaResource& resource : program.pravega) check_dns_names(resource, config.spec.cert_manager.has_value(), diagnostics);
   if (!config.spec.cert_manager) return;
   check_issuer_kind(config, diagnostics);
-  for (const PravegaResource& resource : program.pravega) check_certificate_namespace(resource, diagnostics);
   const auto wants_one = [](const PravegaResource& resource) {
     const PravegaStaticTls& tls = value_or_empty(value_or_empty(resource.spec.tls).static_tls);
     return !value_or_empty(tls.controller_secret).empty() || !value_or_empty(tls.segment_store_secret).empty();

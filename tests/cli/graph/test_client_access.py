@@ -40,6 +40,34 @@ def test_short_wildcards_hide_no_other_name(workspace, settings):
         assert is_short == sorted(is_short), names
 
 
-def test_certificates_without_a_namespace(workspace):
-    file = workspace.deployment("a.yaml", FEATURES["cert-manager"] | {f"{key} metadata namespace": None for key in ("config", "zk", "bk", "pv")})
-    assert workspace.codes(file) - workspace.codes("-n", "streams", file) == {("warning", "PVG1108")}
+NO_NAMESPACE = FEATURES["cert-manager"] | {f"{key} metadata namespace": None for key in ("config", "zk", "bk", "pv")}
+PLAIN_ZOOKEEPER = {"zk spec tls": None}
+GATEWAY_NAMES = {"pv spec tls dnsNames segmentStore": ["*.streams.example.com"]}
+GATEWAY_ADDRESS = {f"{PRAVEGA} segmentStorePodTemplate spec containers": [
+    {"name": "pravega-segmentstore", "env": [{"name": "PUBLISHED_ADDRESS", "value": "$(POD_NAME).streams.example.com"}]}]}
+
+
+@pytest.mark.parametrize(("settings", "servers"), [
+    ({}, ["members", "segment stores"]),
+    (PLAIN_ZOOKEEPER, ["segment stores"]),
+    (PLAIN_ZOOKEEPER | GATEWAY_NAMES, ["segment stores"]),
+    (PLAIN_ZOOKEEPER | GATEWAY_NAMES | GATEWAY_ADDRESS, []),
+    (PLAIN_ZOOKEEPER | {"pv spec tls dnsNames segmentStore": ["*.pv-pravega-segmentstore-headless.streams.svc"]}, []),
+    ({"config spec certManager": None}, []),
+])
+def test_certificates_without_a_namespace(workspace, settings, servers):
+    file = workspace.deployment("a.yaml", NO_NAMESPACE | settings)
+    errors = [one for one in workspace.diagnostics(file) if one["severity"] == "error"]
+    assert len(errors) == len(servers), errors
+    for error, name in zip(errors, servers, strict=True):
+        assert (error["code"], name in error["message"]) == ("PVG1108", True)
+    rendered = workspace.run("render", file)
+    assert (rendered.returncode, bool(rendered.stdout)) == ((3, False) if servers else (0, True))
+    assert workspace.run("render", "-n", "streams", file).returncode == 0
+
+
+def test_a_plan_leaves_certificates_without_a_namespace(workspace):
+    old = workspace.deployment("old.yaml", NO_NAMESPACE)
+    new = workspace.deployment("new.yaml", NO_NAMESPACE | {"config spec certManager": None})
+    assert workspace.run("teardown", "-o", "json", old).returncode == 0
+    assert "PVG1909" not in workspace.run("plan", "--old", old, new).stderr
