@@ -5,6 +5,7 @@ from harness import cert_manager, faults
 from harness.credentials import create_users
 from harness.deployment import Deployment
 from harness.gallery import apply_combination, endures_failures
+from harness.handover import handovers
 from harness.manual import only_block
 from harness.outcomes import require, timed
 from harness.runner import Setup, on
@@ -67,6 +68,9 @@ def test_tls(site: Deployment) -> None:
 
 @on(SECURED, consumes=True)
 def test_tls_failures(site: Deployment) -> None:
+    with timed("a segment store stops, and its handover uses ZooKeeper's TLS"), handovers(site):
+        site.kubectl("delete", "pod", FIRST_STORE)
+    site.wait()
     endures_failures(site)
 
 
