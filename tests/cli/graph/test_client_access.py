@@ -66,8 +66,11 @@ def test_certificates_without_a_namespace(workspace, settings, servers):
     assert workspace.run("render", "-n", "streams", file).returncode == 0
 
 
-def test_a_plan_leaves_certificates_without_a_namespace(workspace):
+def test_an_old_input_needs_no_namespace_for_its_certificates(workspace):
     old = workspace.deployment("old.yaml", NO_NAMESPACE)
     new = workspace.deployment("new.yaml", NO_NAMESPACE | {"config spec certManager": None})
     assert workspace.run("teardown", "-o", "json", old).returncode == 0
-    assert "PVG1909" not in workspace.run("plan", "--old", old, new).stderr
+    plan = workspace.run("plan", "-o", "json", "--old", old, new)
+    assert plan.returncode in (0, 1), plan.stderr
+    assert '"stages"' in plan.stdout
+    assert "PVG1909" not in plan.stdout + plan.stderr
