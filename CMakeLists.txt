@@ -1,10 +1,10 @@
 cmake_minimum_required(VERSION 4.4)
 
 # This is the source of the version. The test `release` lists each file whose copy differs.
-project(pravegagen VERSION 0.3.0 LANGUAGES CXX C
+project(pravegagen VERSION 0.4.0 LANGUAGES CXX C
   DESCRIPTION "Generate Kubernetes manifests from Pravega, BookKeeper and ZooKeeper custom resources")
 # The suffix is "+git" between releases and empty in a release.
-set(PRAVEGAGEN_PRERELEASE "")
+set(PRAVEGAGEN_PRERELEASE "+git")
 # The shared library's own number: it changes only when the ABI breaks.
 set(PRAVEGAGEN_SOVERSION 0)
 

@@ -20,7 +20,7 @@ spec:
       restartPolicy: OnFailure
       containers:
       - name: pravegagen
-        image: registry.example.com/pravegagen:0.3.0
+        image: registry.example.com/pravegagen:0.4.0
         # The shard index comes from JOB_COMPLETION_INDEX, which Kubernetes sets for each pod.
         command: [pravegagen, render, --fleet=/specs, --out=/manifests, --shard=8, --jobs=2]
         resources: {requests: {cpu: "2", memory: 128Mi}, limits: {memory: 512Mi}}
@@ -44,7 +44,7 @@ spec:
       restartPolicy: Never
       containers:
       - name: pravegagen
-        image: registry.example.com/pravegagen:0.3.0
+        image: registry.example.com/pravegagen:0.4.0
         command: [pravegagen, render, --fleet=/specs, --out=/manifests, --jobs=2]
         resources: {requests: {cpu: "2", memory: 128Mi}, limits: {memory: 512Mi}}
         volumeMounts:

@@ -10,7 +10,7 @@ spec:
     path: clusters/streams
     plugin:
       name: pravegagen
-      parameters: [{name: hookImage, string: "registry.example.com/pravegagen:0.3.0"}]
+      parameters: [{name: hookImage, string: "registry.example.com/pravegagen:0.4.0"}]
   destination: {server: "https://kubernetes.default.svc", namespace: streams}
   syncPolicy:
     automated: {prune: true, selfHeal: true}

@@ -92,7 +92,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: operator
-        image: "pravegagen-operator:0.3.0"
+        image: "pravegagen-operator:0.4.0"
         imagePullPolicy: IfNotPresent
         args:
         - --leader-election-namespace=pravega

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "7c1c3eb2", "a4d1476d")  # Oldest first.
+RELEASES = ("69744f7", "eb6d549", "06c057b4", "51a3a2b1", "7c1c3eb2", "a4d1476d", "23aefe45")  # Oldest first.
 OLDEST, LATEST = RELEASES[0], RELEASES[-1]
 
 

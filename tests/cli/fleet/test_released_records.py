@@ -79,8 +79,9 @@ def render(command, directory, **files):
     return subprocess.run([*command, "render", "--fleet=specs", "--out=out"], cwd=directory, capture_output=True, text=True, check=False).stderr
 
 
-def recorded_deployment(case):
-    return deployment("old", "eu", CASES[case][1])
+def recorded_deployment(case, release):
+    needs_trust = CASES[case][0] == ADDRESS and release in releases_since("23aefe45")
+    return deployment("old", "eu", CASES[case][1] | ({"trustedNetwork": True} if needs_trust else {}))
 
 
 @pytest.mark.parametrize("case", CASES)
@@ -118,7 +119,7 @@ def record():
             directory = pathlib.Path(name)
             subprocess.run(["tar", "-xC", name], input=subprocess.check_output(["git", "-C", ROOT, "archive", release, "package.json", "bindings"]), check=True)
             for case in CASES:
-                messages = render(["node", "bindings/js/cli.js"], directory, old=recorded_deployment(case))
+                messages = render(["node", "bindings/js/cli.js"], directory, old=recorded_deployment(case, release))
                 assert "1 written" in messages, messages
                 claims = tuple((directory / "out/old/.pravegagen").read_text().splitlines()[3:])
                 found[case].setdefault(claims, []).append(release)
