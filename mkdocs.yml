@@ -48,7 +48,8 @@ nav:
       - Scopes and streams: streams.md
       - Networking: network.md
       - ServiceAccounts: service-accounts.md
-      - Authentication and TLS: secrets.md
+      - Authentication and Secrets: secrets.md
+      - TLS: tls.md
       - Plugins, init containers and sidecars: plugins.md
       - Images: images.md
       - Platforms: platforms.md

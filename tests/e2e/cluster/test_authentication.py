@@ -27,7 +27,7 @@ def run_page(site: Deployment, containing: str) -> None:
 
 def enable(site: Deployment, field: str) -> None:
     """Adds a field to the spec of the PravegaCluster as the page shows it, and applies the file. The test client uses the scope `suite`."""
-    site.edit({"PravegaCluster": yaml.safe_load(block("secrets.md", "yaml", f"{field}:").replace("prices", "suite"))})
+    site.edit({"PravegaCluster": yaml.safe_load(block("tls.md" if field == "tls" else "secrets.md", "yaml", f"{field}:").replace("prices", "suite"))})
     run_page(site, "pravegagen apply --yes cluster.yaml")
 
 
@@ -50,7 +50,7 @@ def create_certificates(site: Deployment, authority: Authority) -> None:
         files = authority.issue(server, names)
         for file in ("tls.crt", "tls.key", "ca.crt"):
             (site.folder / server / file).write_bytes(files[file])
-    run_page(site, "make_secret controller-tls")
+    site.types(only_block("docs/tls.md", site.folder, "make_secret controller-tls"))
 
 
 def change_users(site: Deployment) -> None:

@@ -82,12 +82,12 @@ def keeps_sessions(site: Deployment) -> None:
 @pytest.mark.parametrize("image", ZOOKEEPER_IMAGES)
 @on(SIDE_BY_SIDE)
 def test_new_ca(site: Deployment, image: str) -> None:
-    """The commands of docs/secrets.md replace the CA. No write fails, and the quorum holds."""
+    """The commands of docs/tls.md replace the CA. No write fails, and the quorum holds."""
     folder = site.folder
     for name in ("old", "new"):
         write_certificates(folder / name, site.namespace)
     site.settings = {**SECURED, f"{ZK}.image": ZOOKEEPER_IMAGES[image], f"{CONFIG}.namespace": site.namespace}
-    functions = shell_function("secrets.md", "make_secret") + shell_function("zookeeper.md", "make_zookeeper_secret")
+    functions = shell_function("tls.md", "make_secret") + shell_function("zookeeper.md", "make_zookeeper_secret")
     with timed("installed"):
         site.types(f"{functions}(cd old; make_zookeeper_secret zookeeper-tls; make_secret controller-tls controller01\n"
                    f"make_secret segment-store-tls segmentstore01)\n{site.command('convert')} >full.yaml\n"
@@ -101,9 +101,9 @@ def test_new_ca(site: Deployment, image: str) -> None:
         keeps_sessions(site)
         with timed("the CA is replaced"):
             # A page may take 16 minutes, so each step runs on its own.
-            procedure = block("secrets.md", "sh", "roll_out() {")
+            procedure = block("tls.md", "sh", "roll_out() {")
             for step in re.findall(r"roll_out \d[^&#]*", procedure):
-                site.types(f"{functions}{shell_function('secrets.md', 'roll_out')}{step}\n")
+                site.types(f"{functions}{shell_function('tls.md', 'roll_out')}{step}\n")
     report(summary(writer.stop()))
     site.trusts = "new"
     site.serves(100)

@@ -56,7 +56,7 @@ class Programs:
         authentication.update(serverUser="admin", users=[{"name": "admin", "passwordSecret": "servers", "admin": True},
                                                          {"name": "application", "passwordSecret": "orders", "write": ["demo"]}])
         self.site.settings = dict(SETTINGS)
-        change_pravega(self.site, {"authentication": authentication, **yaml.safe_load(block("secrets.md", "yaml", "controllerSecret"))})
+        change_pravega(self.site, {"authentication": authentication, **yaml.safe_load(block("tls.md", "yaml", "controllerSecret"))})
         secret = block("clients.md", "sh", "create secret")
         self.site.types(secret + secret.replace("application", "admin"))
 
