@@ -13,7 +13,7 @@ target_include_directories(pravegagen_settings SYSTEM INTERFACE ${FMT_INCLUDE_DI
 set(generated_include ${CMAKE_CURRENT_BINARY_DIR}/include)
 configure_file(include/pravegagen/version.h.in ${generated_include}/pravegagen/version.h @ONLY)
 
-set(layers text value schema catalog resources program rules kubernetes model resolve graph components effective compare live change survival
+set(layers text value schema catalog resources program kubernetes model settings rules resolve graph components effective compare live change survival
   sizing operations guard definitions health status plan printers execution adoption topology bundle commands reconcile capi)
 
 # The layers are compiled in a few large units, because most of the compile time goes into the standard library's templates, once per
@@ -27,7 +27,7 @@ function(add_unit name)
   set(objects ${objects} $<TARGET_OBJECTS:${name}> PARENT_SCOPE)
 endfunction()
 
-add_unit(pvg_model program rules model resolve graph components effective survival)
+add_unit(pvg_model program model settings rules resolve graph components effective survival)
 add_unit(pvg_tools compare live change sizing operations guard definitions health status plan printers execution adoption topology bundle
   commands reconcile capi)
 add_unit(pvg_values text value schema catalog resources kubernetes)

@@ -6,10 +6,10 @@
 #include "catalog/property_effect.h"
 #include "catalog/property_names.h"
 #include "effective/server_checks.h"
-#include "effective/start_scripts.h"
 #include "resources/ports.h"
 #include "rules/addresses.h"
 #include "schema/value_text.h"
+#include "settings/start_scripts.h"
 #include "text/trim.h"
 #include "value/quantity.h"
 

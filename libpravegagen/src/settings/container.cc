@@ -1,4 +1,4 @@
-#include "effective/container.h"
+#include "settings/container.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "effective/start_scripts.h"
+#include "settings/start_scripts.h"
 
 #include <algorithm>
 #include <charconv>
@@ -7,8 +7,8 @@
 
 #include "catalog/bookie_directories.h"
 #include "catalog/compaction.h"
-#include "effective/container.h"
 #include "schema/value_text.h"
+#include "settings/container.h"
 #include "text/trim.h"
 #include "text/utf8.h"
 

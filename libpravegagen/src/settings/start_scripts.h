@@ -1,7 +1,7 @@
 // What each image's start script and each server's configuration loader make of the container's environment and files.
 #pragma once
 
-#include "effective/server_config.h"
+#include "settings/server_config.h"
 
 namespace pvg::effective {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "effective/server_config.h"
+#include "settings/server_config.h"
 
 namespace pvg::effective {
 
