@@ -29,7 +29,7 @@ public final class Grants {
             String level = isWrite ? ",READ_UPDATE;" : ",READ;";
             String scope = "prn::/scope:" + literal(grant.group(2));
             if (grant.group(3) == null) {
-                entries.append(scope + "(/(stream|key-value-table|reader-group):[^/:]+)?" + level);
+                entries.append(scope + "(/(stream|key-value-table|reader-group):[^/]+)?" + level);
             } else {
                 entries.append(scope + "/(stream|key-value-table):" + literal(grant.group(3)) + level);
                 reads.append(scope + ",READ;");  // Pravega requires this to create a reader group.
