@@ -82,6 +82,7 @@ nav:
       - Alerts: alerts.md
       - Status reasons: status-reasons.md
       - Change checks: change-checks.md
+      - The agent's patches: patches.md
       - Lint rules: lint.md
       - Mode differences: modes.md
       - Performance: performance.md

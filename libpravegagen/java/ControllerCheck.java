@@ -17,6 +17,10 @@ final class ControllerCheck implements IdentityCheck.Check {
         if (Config.SECURE_ZK) Metadata.useTls(Config.ZK_TRUSTSTORE_FILE_PATH, Config.ZK_TRUSTSTORE_PASSWORD_FILE_PATH);
     }
 
+    static boolean hasAuthentication() {
+        return Config.AUTHORIZATION_ENABLED;
+    }
+
     @Override
     public void run() throws Exception {
         int count = Config.HOST_STORE_CONTAINER_COUNT;

@@ -1,112 +1,101 @@
 package pravegagen;
 
-import io.netty.util.internal.PlatformDependent;
-import io.pravega.client.stream.impl.ByteBufferSerializer;
-import io.pravega.segmentstore.server.host.handler.ServerConnection;
-import io.pravega.segmentstore.storage.chunklayer.ChunkStorage;
-import io.pravega.storage.azure.AzureClient;
-import java.lang.invoke.MethodHandles;
-import javassist.CannotCompileException;
-import javassist.ClassPool;
-import javassist.CtClass;
-import javassist.CtField;
-import javassist.CtMethod;
-import javassist.LoaderClassPath;
-import javassist.NotFoundException;
-import javassist.expr.ExprEditor;
-import javassist.expr.MethodCall;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /**
- * Inserts calls into four classes of Pravega before they are loaded (docs/design.md). Javassist is in every image, because the
- * REST servers need it.
+ * Applies the rows of patches.tsv, and decides whether the server may start without those that fail (docs/patches.md).
+ *
+ * This class refers neither to Javassist nor to Pravega, so a missing library is a failure like any other.
  */
 final class Patches {
-    private static final String JOURNAL = "io.pravega.segmentstore.storage.chunklayer.SystemJournal";
-    private static final String AZURE = "io.pravega.storage.azure.AzureChunkStorage";
-    private static final String TRACKER = "io.pravega.segmentstore.server.host.handler.ConnectionTracker";
-    private static final String READER = "io.pravega.client.stream.impl.ReaderGroupStateManager";
+    private static final String WAIVER = "pravegagen.waivePatches";
+    // `status` reads the last 11 minutes of a log, so a running server repeats its failures (health/agent_log.cc).
+    private static final int REPEAT_SECONDS = 300;
 
-    interface Patch {
-        void apply(ClassPool pool) throws Exception;
+    private static final class Row {
+        final String name;
+        final List<String> servers;
+        final boolean isPermission;
+        final List<String> classes;
+
+        Row(String[] cells) {
+            name = cells[0];
+            servers = List.of(cells[1].split(","));
+            isPermission = cells[2].equals("permission");
+            classes = List.of(cells[3].split(","));
+        }
+
+        String patchClass() {
+            StringBuilder result = new StringBuilder("pravegagen.");
+            for (String word : name.split("-")) result.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1));
+            return result + "Patch";
+        }
     }
 
     private Patches() {}
 
-    static void patchSegmentStore() {
-        install(pool -> define(withFirstChunkRetries(withEpochSkips(pool.get(JOURNAL))), ChunkStorage.class));
-        install(pool -> define(withSmallerBacklog(pool.get(TRACKER)), ServerConnection.class));
-        install(pool -> {
-            if (pool.find(AZURE) != null) define(withBlockLimits(pool.get(AZURE)), AzureClient.class);
-        });
-    }
-
-    static void patchController() {
-        install(pool -> define(withCompaction(pool.get(READER)), ByteBufferSerializer.class));
-    }
-
-    /** A class of an unknown build of Pravega stays as it is. */
-    private static void install(Patch patch) {
-        try {
-            ClassPool pool = new ClassPool();
-            pool.appendClassPath(new LoaderClassPath(ClassLoader.getSystemClassLoader()));
-            patch.apply(pool);
-        } catch (Exception | LinkageError error) {
-            System.out.println("agent: cannot patch this build of Pravega: " + error);
-        }
-    }
-
-    /**
-     * The call precedes the condition of the loop over the epochs, `() -> epochToRecover.get() < epoch`. A storage plugin could answer the
-     * loop's lookups, but the loop would still take 11 steps for each ledger.
-     */
-    private static CtClass withEpochSkips(CtClass journal) throws CannotCompileException, NotFoundException {
-        for (CtMethod method : journal.getDeclaredMethods()) {
-            boolean isInScan = method.getName().startsWith("lambda$applySystemLogOperations$");
-            boolean isCondition = method.getSignature().equals("(Ljava/util/concurrent/atomic/AtomicLong;)Ljava/lang/Boolean;");
-            if (!isInScan || !isCondition) continue;
-            journal.addField(CtField.make("private final pravegagen.JournalScan scan = new pravegagen.JournalScan();", journal));
-            method.insertBefore("$1.set(scan.nextEpoch(this, $1.get()));");
-            return journal;
-        }
-        throw new NotFoundException("the loop over the epochs");
-    }
-
-    /** The arguments are the transaction, a map of offsets, the segment, its previous chunk, the new chunk and its offset. */
-    private static CtClass withFirstChunkRetries(CtClass journal) throws CannotCompileException, NotFoundException {
-        journal.getDeclaredMethod("applyChunkAddition").insertBefore("if ($4.isEmpty() && $6 == 0L) pravegagen.FirstChunks.dropFailedWrites($1, $3);");
-        return journal;
-    }
-
-    /** doWrite has just read the blob's properties into its variable `metadata`. */
-    private static CtClass withBlockLimits(CtClass storage) throws CannotCompileException, NotFoundException {
-        storage.getDeclaredMethod("doWrite").instrument(new ExprEditor() {
-            @Override
-            public void edit(MethodCall call) throws CannotCompileException {
-                if (call.getMethodName().equals("appendBlock")) call.replace("$_ = pravegagen.AzureBlocks.append($0, metadata, $$);");
+    /** Returns only if the server may start. The last argument can load Pravega's classes, so it runs after the patches. */
+    static void apply(Instrumentation jvm, String server, Callable<Boolean> hasAuthentication) throws IOException {
+        List<Row> rows = Agent.table("patches.tsv").stream().map(Row::new).filter(row -> row.servers.contains(server)).collect(Collectors.toList());
+        String release = Release.version(rows.stream().flatMap(row -> row.classes.stream()).collect(Collectors.toList()));
+        PatchedClasses patched = new PatchedClasses(jvm);
+        List<String> applied = new ArrayList<>();
+        Map<Row, Throwable> failures = new LinkedHashMap<>();
+        for (Row row : rows) {
+            try {
+                Map<String, byte[]> changes = PatchPool.run(row.patchClass(), row.classes, patched.bytecode);
+                if (release == null) patched.verify(changes);  // The tests have verified the releases.
+                patched.add(changes);
+                if (!changes.isEmpty()) applied.add(row.name);
+            } catch (Exception | LinkageError error) {
+                failures.put(row, error);
             }
-        });
-        if (!storage.isModified()) throw new NotFoundException("the call of appendBlock");
-        return storage;
+        }
+        log((release == null ? "Pravega is not a released build" : "Pravega is the release " + release) + "; applied patches: " + String.join(", ", applied));
+        if (failures.isEmpty()) return;
+        failures.forEach((row, error) -> log("the patch " + row.name + " has failed: " + error));
+        if (release != null) {
+            refuse(failures, "The server is Pravega " + release + ", for which every patch must apply."
+                    + " Restore the image's libraries, including Javassist, and put other Java agents after this one.");
+        }
+        String report = "runs without the patches " + names(failures);
+        List<String> waived = List.of(System.getProperty(WAIVER, "").split(","));
+        failures.keySet().removeIf(row -> !row.isPermission || waived.contains(row.name));
+        if (!failures.isEmpty() && isTrueOrUnknown(hasAuthentication)) {
+            refuse(failures, "Without them, users can exceed their permissions. Use a released build of Pravega. To accept that risk, add the"
+                    + " JVM option -D" + WAIVER + "=" + (String.join(",", waived) + "," + names(failures)).replaceFirst("^,", "") + " to this server.");
+        }
+        log(report);
+        Agent.repeat("patch-report", REPEAT_SECONDS, () -> log(report));
     }
 
-    /**
-     * The second argument limits the unacknowledged writes of one connection, and twice that limits all connections. It is always 128 MiB,
-     * which suits 4 GiB of direct memory. With less, a few fast writers exhaust the memory, because those writes also enter the cache at once.
-     */
-    private static CtClass withSmallerBacklog(CtClass tracker) throws CannotCompileException, NotFoundException {
-        long bytes = Math.max(PlatformDependent.maxDirectMemory() / 32, 8 << 20);
-        tracker.getConstructor("(II)V").insertBefore("$2 = (int) Math.min((long) $2, " + bytes + "L);");
-        return tracker;
+    private static boolean isTrueOrUnknown(Callable<Boolean> question) {
+        try {
+            return question.call();
+        } catch (Exception | LinkageError error) {
+            return true;
+        }
     }
 
-    /** A reader compacts its group's state when a timer of 3 seconds expires. The only reader of a group resets that timer every 2 seconds. */
-    private static CtClass withCompaction(CtClass reader) throws CannotCompileException, NotFoundException {
-        String readers = "((io.pravega.client.stream.impl.ReaderGroupState) sync.getState()).getOnlineReaders()";
-        reader.getDeclaredMethod("updateLagIfNeeded").insertAfter("if ($_ && " + readers + ".size() == 1) compactIfNeeded();");
-        return reader;
+    private static String names(Map<Row, Throwable> failures) {
+        return failures.keySet().stream().map(row -> row.name).collect(Collectors.joining(","));
     }
 
-    private static void define(CtClass patched, Class<?> inSamePackage) throws Exception {
-        MethodHandles.privateLookupIn(inSamePackage, MethodHandles.lookup()).defineClass(patched.toBytecode());
+    private static void refuse(Map<Row, Throwable> failures, String consequence) {
+        String cause = failures.values().iterator().next().toString().split("\n")[0];
+        String message = "The agent cannot apply the patches " + names(failures) + " (" + cause + "). " + consequence;
+        log(message);
+        Agent.exit(Refusal.PATCH_FAILED, message);
+    }
+
+    private static void log(String message) {
+        System.out.println("agent: " + message);
     }
 }

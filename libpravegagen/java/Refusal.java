@@ -4,6 +4,7 @@ package pravegagen;
 final class Refusal extends Exception {
     private static final long serialVersionUID = 1;
     static final int MISMATCH = 65;
+    static final int PATCH_FAILED = 70;
     static final int UNKNOWN_DATA = 78;
 
     final int exitCode;

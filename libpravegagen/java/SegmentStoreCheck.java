@@ -1,5 +1,6 @@
 package pravegagen;
 
+import io.pravega.segmentstore.server.host.stat.AutoScalerConfig;
 import io.pravega.segmentstore.server.store.ServiceBuilderConfig;
 import io.pravega.segmentstore.server.store.ServiceConfig;
 import io.pravega.segmentstore.storage.StorageLayoutType;
@@ -54,6 +55,10 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
         ServiceConfig service = config.getConfig(ServiceConfig::builder);
         if (service.isSecureZK()) Metadata.useTls(service.getZkTrustStore(), service.getZkTrustStorePasswordPath());
         return config;
+    }
+
+    static boolean hasAuthentication() throws IOException {
+        return serverConfig().getConfig(AutoScalerConfig::builder).isAuthEnabled();
     }
 
     @Override

@@ -8,6 +8,7 @@ import tempfile
 import pytest
 from harness.agent_servers import CONTROLLER, STORAGE_TYPES, Cluster, finish
 
+DIRECT_MEMORY = 256 << 20
 JOURNAL = "_system/containers/_sysjournal"
 ONE_CONTAINER = {"pravegaservice.container.count": 1, "pravegaservice.cache.size.max": 64 << 20, "writer.flush.threshold.milliseconds": 50,
                  "writer.read.timeout.milliseconds.min": 10, "pravegaservice.service.listener.host.nameOrIp": "localhost"}
@@ -30,13 +31,13 @@ def test_start_does_not_depend_on_ledgers(servers, storage, profile):
     new, old = (statistics.median(map(int, re.findall(rf"after {ledgers} ledgers in (\d+) ms", output)[1:])) for ledgers in (0, 10_000))
     print(f"\n{storage} with {profile}: a start takes {new} ms, and {old} ms after 10,000 ledgers; lookups: {lookups}")
     assert len(lookups) == 8 and max(lookups) < 100, output
-    assert "cannot patch" not in output and "one by one" not in output, output
+    assert "has failed" not in output and "one by one" not in output, output
 
 
 @pytest.mark.parametrize("profile", ["pravega", "pravega-0.10", "pravega-0.11", "pravega-0.12"])
 def test_controller_is_patched(servers, profile):
     output = Cluster(servers, profile=profile).start(main=CONTROLLER)
-    assert "passed in" in output and "cannot patch" not in output
+    assert "passed in" in output and "has failed" not in output
 
 
 @pytest.mark.parametrize("storage", ["S3", "EXTENDEDS3"])
@@ -92,3 +93,15 @@ def test_only_lasting_exhaustion_of_direct_memory_ends_the_server(servers):
     overloaded, exhausted = (cluster.program("Buffers", *seconds) for seconds in ((40, 40), (90,)))
     assert "no free direct memory for 60 seconds" in finish(exhausted, 3)
     finish(overloaded)
+
+
+@pytest.mark.parametrize("profile", ["pravega", "pravega-0.10"])
+@pytest.mark.parametrize(("count", "block", "share"), [(400, 16 << 10, 1), (400, 512 << 10, 1), (1, 64 << 10, 0.5)])
+def test_many_writers_share_one_backlog(servers, profile, count, block, share):
+    """The program ends only if every connection has sent all its writes and is read again."""
+    output = finish(Cluster(servers, profile=profile).program("io.pravega.segmentstore.server.host.handler.Writers", count, block))
+    peak, later_peak = map(int, re.search(r"peak: (\d+), after the first writes: (\d+)", output).groups())
+    print(f"\n{count} connections with blocks of {block} bytes: {peak >> 10} KiB at first, then {later_peak >> 10} KiB")
+    limit = share * DIRECT_MEMORY / 16
+    assert peak <= limit + count * block
+    assert limit <= later_peak <= 1.1 * limit

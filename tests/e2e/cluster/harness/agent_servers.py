@@ -122,6 +122,7 @@ class Cluster:
 
     def __init__(self, servers, storage="FILESYSTEM", profile="pravega"):
         self.servers, self.profile, self.name, self.at = servers, profile, next(NAMES), getattr(servers, storage)
+        self.classpath = servers.store.classpath(profile).split(":")
         self.marker = servers.directory / self.name / MARKER
         self.properties = {"pravegaservice.clusterName": self.name, "controller.cluster.name": self.name, "pravegaservice.zk.connect.uri": "localhost:2181",
                            "pravegaservice.storage.impl.name": storage, **self.at(self.name)}
@@ -137,18 +138,18 @@ class Cluster:
 
     def launch(self, changes=None, main=STORE, namespace="streams"):
         """The JVM runs the agent, and then prints its version instead of starting the server."""
-        return self._java(changes, "-javaagent:agent.jar", "-cp", self.servers.store.classpath(self.profile), "-version", namespace=namespace, main=main)
+        return self._java(changes, "-javaagent:agent.jar", "-cp", ":".join(self.classpath), "-version", namespace=namespace, main=main)
 
     def start(self, changes=None, code=0, **options):
         return finish(self.launch(changes, **options), code)
 
-    def program(self, name, *words, changes=None, has_agent=True):
-        """Starts a program of harness/java. The agent treats it as a segment store."""
+    def program(self, name, *words, changes=None, has_agent=True, main=STORE):
+        """Starts a program of harness/java. The agent treats it as the server with that main class."""
         store = self.servers.store
         classes = store.compiled(JAVA / f"{name.split('.')[-1]}.java", self.profile if has_agent else "pravega")
         agent = ("-javaagent:agent.jar",) if has_agent else ()
-        classpath = store.classpath(self.profile if has_agent else "pravega")
-        return self._java(changes, *agent, "-cp", f"{classes}:{classpath}", name, *map(str, words))
+        classpath = ":".join(self.classpath) if has_agent else store.classpath("pravega")
+        return self._java(changes, *agent, "-cp", f"{classes}:{classpath}", name, *map(str, words), main=main)
 
     def chunk(self, action, *names, changes=None):
         return finish(self.program("Chunks", action, *names, changes=changes, has_agent=False)).partition("\n")[2]
