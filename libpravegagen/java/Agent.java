@@ -28,9 +28,11 @@ public final class Agent {
         if (main.equals("io.pravega.controller.server.Main")) {
             Patches.apply(jvm, "controller", () -> ControllerCheck.hasAuthentication());
             IdentityCheck.pass(ControllerCheck::new);
+            AuthPlugins.install(true);
         } else if (main.equals("io.pravega.segmentstore.server.host.ServiceStarter")) {
             Patches.apply(jvm, "segment-store", () -> SegmentStoreCheck.hasAuthentication());
             IdentityCheck.pass(SegmentStoreCheck::new);
+            AuthPlugins.install(false);
             DirectMemoryWatch.start();
         }
     }

@@ -5,13 +5,18 @@
 mkdir -p bin
 cat >bin/java <<'END'
 #!/usr/bin/env python3
-import os, re, select, subprocess, sys
+import base64, glob, os, re, select, subprocess, sys
 
 MASK = b"(secret)"
 SECRET = rb"(?i)pwd|pass|secret|token|credential|basis|key(\.id)?$|connection.?string|(access|private|api).?key"
 PUBLIC = rb"(?i)(location|path|file|username|enable|seconds)$"
 PART = rb"(?i)((?:identity|secretKey|AccountKey|sig)=|://[^\s/:@]*:(?=[^\s/@]*@))([^\s&;,@}]+)"
 PASSWORD = open(os.path.join(os.environ["JAVA_HOME"], "password"), "rb").read()
+# The servers' password can have changed since the start of the pod.
+for file in glob.glob("/etc/pravega-login/users/*"):
+    PASSWORD = open(file, "rb").read().rstrip(b"\r\n")
+if PASSWORD and os.path.exists("/etc/pravega-login/token"):
+    PASSWORD = base64.b64decode(open("/etc/pravega-login/token", "rb").read()).partition(b":")[2]
 
 def is_secret(name):
     return re.search(SECRET, name) and not re.search(PUBLIC, name)

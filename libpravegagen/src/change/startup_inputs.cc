@@ -9,7 +9,10 @@
 
 #include "change/comparison.h"
 #include "model/checksum.h"
+#include "model/logins.h"
+#include "model/server_jar.h"
 #include "resources/object_names.h"
+#include "resources/users.h"
 #include "text/trim.h"
 #include "value/scalar_resolve.h"
 
@@ -22,6 +25,9 @@ using Content = std::map<std::string, Value>;
 
 // The servers load a renewed certificate from these volumes without a plan.
 constexpr auto kCertificateVolumes = std::to_array<std::string_view>({"tls-secret", "zookeeper-tls", "bookkeeper-tls"});
+
+// The agent reads the Secrets in these volumes for each login.
+constexpr std::array kLoginVolumes = {logins::kPasswordsVolume, logins::kServerVolume, logins::kFileVolume, logins::kRequiredFileVolume};
 
 // An admission webhook or a metadata server turns these annotations and labels of a ServiceAccount into the credentials of a new pod.
 constexpr auto kIdentityDomains = std::to_array<std::string_view>(
@@ -88,10 +94,18 @@ Content address_content(const Value& service) {
   return out;
 }
 
+const Value& volume_named(const Value& pod, std::string_view name) {
+  static const Value kNone;
+  const Value::List& volumes = items(at(pod, "volumes"));
+  const auto found = std::ranges::find(volumes, name, [](const Value& one) { return one.text_at("name"); });
+  return found == volumes.end() ? kNone : *found;
+}
+
 // Collects the ConfigMaps and Secrets that a pod template references.
 class SourceReader {
  public:
-  explicit SourceReader(const ComparedObject& workload) : workload_(workload), pod_(at(workload.tree, {"spec", "template", "spec"})) {}
+  SourceReader(const ComparedObject& workload, const ObjectIndex& rendered)
+      : workload_(workload), rendered_(rendered), pod_(at(workload.tree, {"spec", "template", "spec"})) {}
 
   // A sidecar can reload its files, so only its variables count.
   std::vector<StartupInput> read() {
@@ -121,19 +135,44 @@ class SourceReader {
       const Use use = names_signing_key(variable.text_at("name")) ? Use::signing_key : Use::settings;
       for (const std::string_view kind : {"ConfigMap", "Secret"}) {
         const Value& source = at(variable, {"valueFrom", kind == "Secret" ? "secretKeyRef" : "configMapKeyRef"});
-        add(kind, source, {std::string(source.text_at("key"))}, use);
+        const bool is_login = kind == "Secret" && container.text_at("name") == "secrets" && is_server_login(source);
+        add(kind, source, {std::string(source.text_at("key"))}, is_login ? Use::login : use);
       }
     }
   }
 
+  // The agent replaces the token that the init container writes into the argument file.
+  [[nodiscard]] bool is_server_login(const Value& selector) const {
+    const Value& login = at(volume_named(pod_, logins::kServerVolume), "secret");
+    const auto has_key = [&](const Value& item) { return item.text_at("key") == selector.text_at("key"); };
+    return login.text_at("secretName") == selector.text_at("name") && std::ranges::any_of(items(at(login, "items")), has_key);
+  }
+
+  // Operator mode has no agent. The kubelet never updates a file that is mounted with subPath.
+  [[nodiscard]] Use use_of(const Value& mount) const {
+    const std::string_view name = mount.text_at("name");
+    if (std::ranges::count(kCertificateVolumes, name) > 0) return Use::certificate;
+    const bool is_login = std::ranges::count(kLoginVolumes, name) > 0 && mount.text_at("subPath").empty();
+    return is_login && !volume_named(pod_, server_jar::kVolume).is_null() ? Use::login : Use::settings;
+  }
+
+  // A plugin or an option can use the other keys of a Secret that is mounted entirely.
+  void read_whole_password_secret(const Value& source) {
+    const auto config = server_config(workload_, {&rendered_});
+    const auto* location = config.property("controller.security.pwdAuthHandler.accountsDb.location");
+    add("Secret", source, {});
+    if (location != nullptr) out_.back().followed_key = location->value.substr(location->value.rfind('/') + 1);
+  }
+
   void read_mounts(const Value& container) {
     for (const Value& mount : items(at(container, "volumeMounts"))) {
-      for (const Value& volume : items(at(pod_, "volumes"))) {
-        if (volume.text_at("name") != mount.text_at("name")) continue;
-        const Use use = std::ranges::count(kCertificateVolumes, volume.text_at("name")) > 0 ? Use::certificate : Use::settings;
-        read_files(volume, mount.text_at("subPath"), use);
-        for (const Value& source : items(at(volume, {"projected", "sources"}))) read_files(source, mount.text_at("subPath"), use);
-      }
+      const Value& volume = volume_named(pod_, mount.text_at("name"));
+      const Use use = use_of(mount);
+      const Value& secret = at(volume, "secret");
+      const bool is_whole = !secret.text_at("secretName").empty() && at(secret, "items").empty();
+      if (use == Use::login && is_whole && mount.text_at("name") == logins::kFileVolume) read_whole_password_secret(secret);
+      read_files(volume, mount.text_at("subPath"), use);
+      for (const Value& source : items(at(volume, {"projected", "sources"}))) read_files(source, mount.text_at("subPath"), use);
     }
   }
 
@@ -148,13 +187,15 @@ class SourceReader {
   }
 
   const ComparedObject& workload_;
+  const ObjectIndex& rendered_;
   const Value& pod_;
   std::vector<StartupInput> out_;
 };
 
 void add_input_once(StartupInput input, std::vector<StartupInput>& out) {
   const auto is_same = [&](const StartupInput& one) {
-    return one.object.kind == input.object.kind && one.object.name == input.object.name && one.keys == input.keys;
+    return one.object.kind == input.object.kind && one.object.name == input.object.name && one.keys == input.keys &&
+           (one.use == Use::login) == (input.use == Use::login);
   };
   if (std::ranges::none_of(out, is_same)) out.push_back(std::move(input));
 }
@@ -236,8 +277,12 @@ Value StartupInput::content_in(const Value& tree) const {
     content = address_content(tree);
   } else if (use == Use::certificate) {
     for (const Member& field : members(at(tree, "spec"))) content[field.key] = field.value;
-  } else {
+  } else if (use != Use::login) {
     content = data_content(tree);
+  }
+  if (!followed_key.empty()) {
+    content.erase(followed_key);
+    content.erase(concat({followed_key, kPreviousKeySuffix}));
   }
   Value out = Value(Value::Map());
   for (auto& [key, value] : content) {
@@ -256,7 +301,8 @@ StartupInputs::StartupInputs(const std::vector<ComparedObject>& rendered) : rend
 std::vector<StartupInput> StartupInputs::of(const ComparedObject& workload) const {
   std::vector<StartupInput> out;
   if (!is_workload(workload) || !row_of(workload.node->component).has_pods()) return out;
-  std::vector<StartupInput> sources = SourceReader(workload).read();
+  std::vector<StartupInput> sources = SourceReader(workload, rendered_).read();
+  std::erase_if(sources, [](const StartupInput& one) { return one.use == Use::login && one.is_optional; });
   for (const StartupInput& source : sources) {
     if (const auto issuer = certificates_.find(object_key(source.object)); issuer != certificates_.end())
       add_certificate_inputs(workload, *issuer->second, out);

@@ -20,11 +20,13 @@ struct StartupInput {
     identity,            // The cloud identity of a ServiceAccount.
     address,             // The address that a segment store reads from its Service, and advertises.
     certificate,         // The fields of a Certificate whose effect the server does not reload.
+    login,               // The pods need the Secret to start, but they follow its changes.
   };
   Use use = Use::settings;
   ComparedObject object;               // The name of the object. It has no tree, and the object need not exist.
   std::vector<std::string> keys = {};  // The keys that the pods read. If the list is empty, they read all keys.
   bool is_optional = false;            // The pods start without the object.
+  std::string followed_key = {};       // The pods follow the changes of this key and of its previous value.
 
   // Returns the part of a version of the object that the pods read, as a map with sorted keys.
   [[nodiscard]] Value content_in(const Value& tree) const;

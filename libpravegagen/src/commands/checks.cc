@@ -23,6 +23,7 @@
 #include "rules/links.h"
 #include "rules/metadata_rules.h"
 #include "rules/monitoring.h"
+#include "rules/object_references.h"
 #include "rules/operator_status.h"
 #include "rules/platform.h"
 #include "rules/rules.h"
@@ -109,6 +110,7 @@ constexpr Check<DecodedInput> kResourceChecks[] = {
     {{}, Inputs::all, check_environment},
     {{}, Inputs::new_only, check_default_namespace},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_authentication_switch(in.program, c.diagnostics); }},
+    {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_object_references(in.program, in.config.document, c.diagnostics); }},
     {{}, Inputs::new_only, [](auto& in, auto& c) { check_directory_counts(in.program, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_zookeeper_defects(in.program, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_plain_secrets(in.program, in.config.document, c.diagnostics); }},

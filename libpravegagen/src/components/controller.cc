@@ -1,5 +1,6 @@
 #include "components/components.h"
 #include "components/pod.h"
+#include "model/logins.h"
 #include "resources/object_names.h"
 
 namespace pvg {
@@ -8,19 +9,10 @@ namespace {
 
 constexpr std::string_view kGrpcPortName = "grpc";
 
-void add_password_file(const ControllerModel& model, kube::PodSpec& pod, kube::Container& server) {
-  const PasswordFileModel& file = *model.password_file;
-  kube::Container writer = build::plain_container(names::kPasswordFileContainer, model.workload, file.command, file.resources);
-  writer.args = file.users;
-  kube::VolumeMount result = build::mount(names::kPasswordFileContainer, names::kPasswordFile.substr(0, names::kPasswordFile.rfind('/')));
-  writer.volume_mounts.emplace_back(build::mount(model.agent->volume, model.agent->mount_path));
-  writer.volume_mounts.emplace_back(build::mount(names::kPasswordsVolume, PasswordFileModel::kSources));
-  writer.volume_mounts.emplace_back(result);
-  pod.init_containers.emplace_back(std::move(writer));
-  pod.volumes.emplace_back(kube::Volume{std::string(names::kPasswordsVolume), kube::ProjectedSource{file.sources}});
-  pod.volumes.emplace_back(kube::Volume{result.name, kube::EmptyDirSource{Value::map({{"medium", "Memory"}, {"sizeLimit", "4Mi"}})}});
-  result.read_only = true;
-  server.volume_mounts.emplace_back(std::move(result));
+void mount_users(const UsersModel& users, kube::PodSpec& pod, kube::Container& server) {
+  build::mount_files(users.files, pod, server);
+  pod.volumes.emplace_back(kube::Volume{std::string(logins::kPasswordsVolume), kube::ProjectedSource{users.passwords}});
+  server.volume_mounts.emplace_back(build::mount(logins::kPasswordsVolume, logins::kPasswordsPath));
 }
 
 kube::PodTemplate controller_pod(const ControllerModel& model) {
@@ -34,7 +26,7 @@ kube::PodTemplate controller_pod(const ControllerModel& model) {
   if (model.logging) build::mount_files(*model.logging, pod.spec, container);
   if (model.agent) build::mount_files(*model.agent, pod.spec, container);
   build::add_secret_properties(model.workload, pod.spec, container);
-  if (model.password_file) add_password_file(model, pod.spec, container);
+  if (model.users) mount_users(*model.users, pod.spec, container);
   build::mount_scratch(model.workload, pod.spec, container);
   for (const TextVolume& volume : model.text_volumes) pod.spec.volumes.emplace_back(build::volume(volume));
   if (model.plugins) build::add_plugins(*model.plugins, model.workload, pod.spec, container);
@@ -105,6 +97,7 @@ void add_controller(const ControllerModel& model, Graph& graph) {
   };
   build::add_account(model.workload, Component::controller, graph);
   add(Role::config_map, build::config_map(model.config, model.workload));
+  if (model.users) add(Role::users, build::config_map(model.users->config, model.workload));
   add(Role::service, service(model));
   if (!model.peer_service.empty()) add(Role::headless_service, peer_service(model));
   if (model.external_service) add(Role::external_service, external_service(*model.external_service, model));

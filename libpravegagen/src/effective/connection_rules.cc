@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "effective/server_checks.h"
+#include "model/logins.h"
 #include "resources/object_names.h"
 #include "rules/rule_tools.h"
 #include "schema/value_text.h"
@@ -87,13 +88,15 @@ void check_credentials_plugin(const CheckedServer& server) {
 
 void check_password_file(const CheckedServer& server) {
   const Setting* location = server.config.property("controller.security.pwdAuthHandler.accountsDb.location");
-  const auto builds_file = [](const Value& container) { return container.text_at("name") == names::kPasswordFileContainer; };
-  if (location == nullptr || location->value == names::kPasswordFile) return;
+  const auto has_file = [](const Value& mount) { return mount.text_at("mountPath") == logins::kFilePathWithUsers; };
+  const auto has_users = [](const Value& mount) { return mount.text_at("name") == logins::kPasswordsVolume; };
+  if (location == nullptr || location->value == concat({logins::kFilePathWithUsers, "/", logins::kFileKey})) return;
   const Cause cause = server.cause_of_property(*location);
-  if (!cause || std::ranges::none_of(items(at(*server.config.pod, "initContainers")), builds_file)) return;
+  const Value::List& mounts = items(at(*server.config.container, "volumeMounts"));
+  if (!cause || std::ranges::none_of(mounts, has_file) || std::ranges::none_of(mounts, has_users)) return;
   report(server.run, cause, server.harm(), Code::authentication_options,
-         "the controllers would read this password file, and ignore spec.authentication.users",
-         "remove this setting; to keep the users of your file, put it in the Secret that spec.authentication.passwordAuthSecret names");
+         "the controllers would read this password file, and ignore spec.authentication.passwordAuthSecret",
+         "remove this setting, and store the file in the key userdata.txt of that Secret");
 }
 
 }  // namespace pvg::effective

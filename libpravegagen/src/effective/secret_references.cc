@@ -4,8 +4,8 @@
 #include <string_view>
 #include <utility>
 
+#include "model/logins.h"
 #include "model/scripts.h"
-#include "resources/object_names.h"
 
 namespace pvg::effective {
 
@@ -62,15 +62,24 @@ class ReferenceReader {
   }
 
   void read_files(const Value& source, const Value& mount) {
-    if (is_optional(source) && mount.text_at("name") != names::kPasswordsVolume) return;
+    const bool is_password_file = mount.text_at("name") == logins::kFileVolume && is_optional(source);
+    const bool has_passwords = mount.text_at("name") == logins::kPasswordsVolume && is_optional(source);
+    if (is_optional(source) && !is_password_file && !has_passwords) return;
     const std::string secret(source.text_at(source.find("secretName") == nullptr ? "name" : "secretName"));
-    for (const Value& item : items(at(source, "items"))) add({secret, std::string(item.text_at("key")), {}, is_optional(source)});
+    const auto add_file = [&](std::string_view key, std::string_view path) {
+      const std::string_view user = has_passwords ? path.substr(path.rfind('/') + 1) : is_password_file ? kUsersOfFile : "";
+      add({secret, std::string(key), {}, is_optional(source), std::string(user)});
+    };
+    for (const Value& item : items(at(source, "items"))) {
+      add_file(item.text_at("key"), item.text_at("path"));
+      if (is_optional(source)) break;  // The second key has the previous value, which nothing requires.
+    }
     if (!items(at(source, "items")).empty()) return;
-    add({secret, std::string(mount.text_at("subPath"))});
+    add_file(mount.text_at("subPath"), "");
     const std::string directory = std::string(mount.text_at("mountPath")) + "/";
     for (const std::string& path : paths_) {
       const bool is_in_directory = path.starts_with(directory) && path.find('/', directory.size()) == std::string::npos;
-      if (is_in_directory) add({secret, path.substr(directory.size())});
+      if (is_in_directory) add_file(path.substr(directory.size()), "");
     }
   }
 

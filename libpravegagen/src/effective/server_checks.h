@@ -77,7 +77,7 @@ void check_pod(const CheckedServer& server);
 // These check a segment store (connection_rules.cc). `certificate` is its generated Certificate, or null.
 void check_published_address(const CheckedServer& server, const Value& certificate, bool has_policy);
 void check_credentials_plugin(const CheckedServer& server);
-// Checks that a controller reads the password file with the users of the input (connection_rules.cc).
+// Checks that a controller with users of the input also reads the file of passwordAuthSecret (connection_rules.cc).
 void check_password_file(const CheckedServer& server);
 
 // These check that the files of a server fit on its volumes (capacity_rules.cc).

@@ -163,6 +163,7 @@ void encode_volume(Sink& sink, const Volume& volume) {
     map(sink, "secret", [&] {
       integer(sink, "defaultMode", secret->default_mode);
       encode_keys(sink, secret->items);
+      if (secret->is_optional) boolean(sink, "optional", true);
       text(sink, "secretName", secret->name);
     });
   } else if (const auto* projected = std::get_if<ProjectedSource>(&volume.source)) {

@@ -144,7 +144,7 @@ struct SecretSource {
   std::string name;
   std::vector<KeyToPath> items;
   std::optional<std::int32_t> default_mode;
-  bool is_optional = false;  // Only a projected volume supports it.
+  bool is_optional = false;
 };
 // Files of several Secrets in one folder.
 struct ProjectedSource {

@@ -268,6 +268,13 @@ struct PluginsModel {
   Value security_context;
 };
 
+// The users of the input.
+struct UsersModel {
+  ConfigModel config;  // It lists their grants.
+  FilesModel files;
+  std::vector<kube::SecretSource> passwords;
+};
+
 struct ControllerModel {
   WorkloadModel workload;
   ConfigModel config;
@@ -286,7 +293,7 @@ struct ControllerModel {
   std::vector<TextVolume> text_volumes;
   std::vector<MountModel> mounts;
   std::optional<PluginsModel> plugins;
-  std::optional<PasswordFileModel> password_file;
+  std::optional<UsersModel> users;
   std::vector<SecretMount> secrets;  // in the order they are mounted
   std::string influx_db_mount_path;  // empty: no credentials
   std::int32_t progress_deadline_seconds = 0;

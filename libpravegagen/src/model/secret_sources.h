@@ -2,10 +2,8 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "kubernetes/objects.h"
 #include "value/value.h"
 
 namespace pvg {
@@ -54,16 +52,7 @@ struct SecretMount {
   std::vector<SecretFile> files = {};  // only these; none: all, each under its key
   std::string second_secret = {};      // whose files stand beside the others; empty: none
   std::vector<SecretFile> second_files = {};
-};
-
-// An init container writes the users of the input into Pravega's password file, in memory.
-struct PasswordFileModel {
-  static constexpr std::string_view kSources = "/etc/pravega-passwords";  // The mount path of `sources`.
-
-  kube::Command command;
-  kube::Command users;  // The arguments of the command.
-  std::vector<kube::SecretSource> sources;
-  Value resources;
+  bool is_optional = false;  // The pod starts without the Secret, or without some of its keys.
 };
 
 }  // namespace pvg

@@ -79,6 +79,7 @@ class InputWatcher {
     record(key_name, old_key, key, kSigningKeyRisk);
     const std::string restart = concat({row.restart_name, "/", ObjectView(resource).name()});
     for (const InputReading& one : readings) {
+      if (one.input.use == change::StartupInput::Use::login) continue;
       const std::string_view was = handled.text_at(one.name);
       const bool is_password = one.input.use == change::StartupInput::Use::key_store_password;
       const bool is_changed = record(one.name, was, one.now, is_password ? kStorePasswordRisk : "");

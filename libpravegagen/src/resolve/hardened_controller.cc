@@ -125,10 +125,13 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   resolve_security(resource, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
   mount_only_used_keys(resource, options_of_server, model.secrets);
+  follow_password_file(model.secrets);
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
   add_controller_settings(jvm, workload, options_of_server);
   model.config = {workload.name, workload.labels.object, controller_data(resource, plan, jvm, options_of_server)};
-  workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, model.config.data));
+  TextMap read_at_startup = model.config.data;
+  if (model.users) read_at_startup.merge(model.users->config.data);
+  workload.pod_annotations.set(kChecksumAnnotation, config_checksum(resource, read_at_startup));
   name_zookeeper_members(links.zookeeper_members, model.config);
   model.logging = logging_files(resource);
   model.agent = add_agent(resource, Component::controller, workload);

@@ -84,7 +84,12 @@ void add_secret_properties(std::vector<SecretProperty> properties, WorkloadModel
 
 // hardened_users.cc. The servers' user is nullptr if their credentials are in segmentStoreTokenSecret.
 [[nodiscard]] const PravegaUser* server_user(const PravegaClusterSpec& spec);
-[[nodiscard]] PasswordFileModel password_file(const PravegaAuthentication& authentication);
+// Adds the users and the mount of passwordAuthSecret. Returns the path of the password file, or an empty text if there are neither.
+[[nodiscard]] std::string resolve_users(const PravegaResource& resource, ControllerModel& model);
+// Completes that mount, after mount_only_used_keys has chosen its keys.
+void follow_password_file(std::vector<SecretMount>& mounts);
+// Mounts the Secret from which a server gets its token for the controllers.
+void follow_server_login(const PravegaResource& resource, const std::vector<SecretProperty>& secrets, std::vector<SecretMount>& mounts);
 
 // Secrets among the variables of a container, which then come from inline_secrets().
 void take_secret_variables(const PravegaResource& resource, TextMap& variables, WorkloadModel& workload);

@@ -17,7 +17,6 @@ namespace {
 
 constexpr std::string_view kTlsPath = "/etc/secret-volume";
 constexpr std::string_view kAuthority = "ca-cert";
-constexpr std::string_view kPasswordPath = "/etc/auth-passwd-volume";
 constexpr std::string_view kArgumentPath = "/etc/pravega-secrets";
 constexpr std::string_view kArgumentFile = "/etc/pravega-secrets/jvm.args";
 // The keys of the token Secrets, and where the operators' documentation (doc/auth.md) keeps the same in lines of a file.
@@ -192,18 +191,12 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
   }
   if (authenticates(spec)) {
     offer(properties, "controller.security.auth.enable", "true");
-    const std::string& passwords = value_or_empty(authentication.password_auth_secret);
-    constexpr std::string_view kLocation = "controller.security.pwdAuthHandler.accountsDb.location";
-    if (!value_or_empty(authentication.users).empty()) {
-      model.password_file = password_file(authentication);
-      offer(properties, kLocation, std::string(names::kPasswordFile));
-    } else if (!passwords.empty()) {
-      model.secrets.push_back({"auth-passwd-secret", passwords, std::string(kPasswordPath), {}});
-      offer(properties, kLocation, std::string(kPasswordPath) + "/userdata.txt");
-    }
+    if (std::string file = resolve_users(resource, model); !file.empty())
+      offer(properties, "controller.security.pwdAuthHandler.accountsDb.location", std::move(file));
     const std::string& token = value_or_empty(authentication.controller_token_secret);
     if (!token.empty()) offer(secrets, signing_key("controller.security.auth.delegationToken.signingKey.basis", token, kControllerLines));
     offer_client(spec, properties, value_or_empty(spec.pravega).controller_jvm_options, model.workload, secrets);
+    follow_server_login(resource, secrets, model.secrets);
   }
   offer_influx(spec, "controller.", secrets);
   add_secret_properties(std::move(secrets), model.workload);
@@ -227,6 +220,7 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
     const std::string& token = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
     if (!token.empty()) offer(secrets, signing_key("autoScale.security.auth.token.signingKey.basis", token, kSegmentStoreLines));
     offer_client(spec, properties, value_or_empty(spec.pravega).segment_store_jvm_options, model.workload, secrets);
+    follow_server_login(resource, secrets, model.secrets_before_storage);
   }
   offer_influx(spec, "", secrets);
   add_secret_properties(std::move(secrets), model.workload);

@@ -14,6 +14,7 @@ std::string joined(std::string_view cluster, std::string_view suffix) { return c
 std::string controller(std::string_view cluster) { return joined(cluster, "pravega-controller"); }
 std::string controller_service(std::string_view cluster, std::string_view suffix) { return joined(cluster, suffix); }
 std::string segment_store_config(std::string_view cluster) { return joined(cluster, "pravega-segmentstore"); }
+std::string controller_users(std::string_view cluster) { return joined(cluster, "pravega-controller-users"); }
 std::string segment_store_users(std::string_view cluster) { return joined(cluster, "pravega-segmentstore-users"); }
 std::string segment_store_budget(std::string_view cluster) { return joined(cluster, "segmentstore"); }
 std::string segment_store_set(std::string_view cluster, std::string_view suffix) { return joined(cluster, suffix); }

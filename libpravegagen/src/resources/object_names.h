@@ -15,6 +15,7 @@ inline constexpr std::size_t kLongestJobName = 63;  // The name becomes a label 
 [[nodiscard]] std::string controller(std::string_view cluster);  // Deployment, ConfigMap, budget
 [[nodiscard]] std::string controller_service(std::string_view cluster, std::string_view suffix);
 [[nodiscard]] std::string segment_store_config(std::string_view cluster);
+[[nodiscard]] std::string controller_users(std::string_view cluster);
 [[nodiscard]] std::string segment_store_users(std::string_view cluster);
 [[nodiscard]] std::string segment_store_budget(std::string_view cluster);
 [[nodiscard]] std::string segment_store_set(std::string_view cluster, std::string_view suffix);
@@ -85,9 +86,6 @@ inline constexpr std::string_view kStorageFinalizer = "pravegagen.io/only-teardo
 inline constexpr std::string_view kRestPort = "rest";
 
 // The workloads' own containers.
-inline constexpr std::string_view kPasswordFileContainer = "password-file";
-inline constexpr std::string_view kPasswordsVolume = "user-passwords";
-inline constexpr std::string_view kPasswordFile = "/etc/pravega-users/userdata.txt";
 inline constexpr std::string_view kControllerContainer = "pravega-controller";
 inline constexpr std::string_view kSegmentStoreContainer = "pravega-segmentstore";
 inline constexpr std::string_view kBookieContainer = "bookie";

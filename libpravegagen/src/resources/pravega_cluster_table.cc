@@ -145,8 +145,9 @@ const Table& table_of<PravegaAuthentication>() {
            .operator_default = "false"}),
       field<&PravegaAuthentication::password_auth_secret>(
           "passwordAuthSecret", {.doc = "Name of the Secret with the users, password hashes and permissions for Pravega's built-in "
-                                        "password authentication, in the key `userdata.txt`. It is mounted in the controllers at "
-                                        "`/etc/auth-passwd-volume`. Ignored unless `authentication.enabled` is true.",
+                                        "password authentication, in the key `userdata.txt`. The controllers follow its changes "
+                                        "without a restart. Ignored unless `authentication.enabled` is true.\n"
+                                        "In operator mode it is mounted at `/etc/auth-passwd-volume`, and read only at startup.",
                                  .format = Format::object_name,
                                  .zero_is_unset = true,
                                  .omit_zero = true}),

@@ -3,10 +3,14 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "schema/table.h"
 
 namespace pvg {
+
+// A key with this suffix has the previous value of a password or a password file, which stays valid.
+inline constexpr std::string_view kPreviousKeySuffix = ".previous";
 
 struct PravegaUser {
   std::optional<std::string> name;

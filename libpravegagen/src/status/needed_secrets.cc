@@ -7,22 +7,58 @@
 #include <vector>
 
 #include "compare/object_shapes.h"
-#include "resources/object_names.h"
 #include "text/trim.h"
 
 namespace pvg {
 
 namespace {
 
+using SecretReferences = std::vector<const effective::SecretReference*>;
+
+SecretReferences references_to(const std::string& secret, const ObservedWorkload& workload) {
+  SecretReferences out;
+  for (auto one = workload.secrets.lower_bound({secret}); one != workload.secrets.end() && one->secret == secret; ++one)
+    out.push_back(&*one);
+  return out;
+}
+
+// Returns an empty text if the key has a usable value.
+std::string password_problem(const ComparedObject& secret, const std::string& key) {
+  const auto is_in = [&](std::string_view list) { return std::ranges::count(items(at(secret.tree, list)), Value(key)) > 0; };
+  if (!at(secret.tree, "keys").is_list()) return concat({"Secret ", secret.name, " does not exist"});
+  if (!key.empty() && !is_in("keys")) return concat({"Secret ", secret.name, " lacks the key ", key});
+  return is_in("unusable") ? concat({"the key ", key, " of Secret ", secret.name, " is empty or not UTF-8"}) : "";
+}
+
+void check_passwords(const ComparedObject& secret, ObservedObject& workload) {
+  const SecretReferences references = references_to(secret.name, *workload.workload);
+  for (const effective::SecretReference* password : references) {
+    const std::string problem = password->user.empty() ? "" : password_problem(secret, password->key);
+    if (problem.empty()) continue;
+    if (password->user == effective::kUsersOfFile) {
+      // Pravega also accepts a password file that is empty or has another encoding.
+      if (std::ranges::count(items(at(secret.tree, "unusable")), Value(password->key)) > 0) continue;
+      workload.troubles.push_back({Weight::blocks, Reason::user_disabled, "the users of the password file cannot log in: " + problem});
+      continue;
+    }
+    // Only the servers' own password is also required for the start of a pod.
+    const bool is_of_servers =
+        std::ranges::any_of(references, [&](const auto* one) { return !one->is_optional && one->key == password->key; });
+    const std::string_view consequence = is_of_servers ? ", so the servers cannot scale streams or write watermarks" : "";
+    workload.troubles.push_back({is_of_servers ? Weight::blocks : Weight::note, Reason::user_disabled,
+                                 concat({"user ", password->user, " cannot log in", consequence, ": ", problem})});
+  }
+}
+
 void check_secret(const ComparedObject& secret, ObservedObject& workload) {
   const Value& keys = at(secret.tree, "keys");
   const auto has = [&](const std::string& key) { return std::ranges::count(items(keys), Value(key)) > 0; };
   bool is_needed = false;
   std::set<std::string> missing;
-  for (const effective::SecretReference& reference : workload.workload->secrets) {
-    if (reference.secret != secret.name || reference.is_optional) continue;
+  for (const effective::SecretReference* reference : references_to(secret.name, *workload.workload)) {
+    if (reference->is_optional) continue;
     is_needed = true;
-    if (!reference.key.empty() && !has(reference.key) && !has(reference.alternative)) missing.insert(reference.key);
+    if (!reference->key.empty() && !has(reference->key) && !has(reference->alternative)) missing.insert(reference->key);
   }
   if (!is_needed || (keys.is_list() && missing.empty())) return;
   const std::string list = concat({missing.size() == 1 ? "the key " : "the keys ", join({missing.begin(), missing.end()}, ", ")});
@@ -45,22 +81,11 @@ void check_secret(const ComparedObject& secret, ObservedObject& workload) {
 bool observe_secret_keys(const ComparedObject& document, ObservedObjects& objects) {
   if (document.kind != "SecretKeys" || api_group(document.api_version) != "pravegagen.io") return false;
   for (auto& [key, object] : objects) {
-    if (object.workload && object.cluster.namespace_ == document.namespace_) check_secret(document, object);
+    if (!object.workload || object.cluster.namespace_ != document.namespace_) continue;
+    check_secret(document, object);
+    check_passwords(document, object);
   }
   return true;
-}
-
-void observe_disabled_users(const Value& pod, ObservedObject& out) {
-  for (const Value& container : items(at(pod, {"status", "initContainerStatuses"}))) {
-    const Value& exit = at(container, {"state", "terminated"});
-    const std::string_view users = trim(exit.text_at("message"));
-    if (container.text_at("name") != names::kPasswordFileContainer || at(exit, "exitCode") != Value(0) || users.empty()) continue;
-    std::vector<std::string> names;
-    for (const std::string_view name : split(users, '\n')) names.emplace_back(name);
-    out.troubles.push_back({Weight::note, Reason::user_disabled,
-                            concat({"these users cannot log in, because their password was missing, empty or not UTF-8 at startup: ",
-                                    join(names, ", "), "; fix their Secrets, and run `pravegagen apply --restart=controller FILE`"})});
-  }
 }
 
 }  // namespace pvg

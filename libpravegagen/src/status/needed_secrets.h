@@ -1,4 +1,4 @@
-// Reports the Secrets and keys that a workload lacks, and the users that a controller has disabled.
+// Reports the Secrets and keys that a workload lacks, and the users that have no usable password.
 #pragma once
 
 #include "live/ownership.h"
@@ -8,10 +8,7 @@
 namespace pvg {
 
 // The CLI looks up the Secrets of the workloads. It passes a document of the kind SecretKeys for each, with the list `keys` if the Secret
-// exists. Returns false for a document of another kind.
+// exists. The list `unusable` has those keys whose value is empty or not UTF-8. Returns false for a document of another kind.
 bool observe_secret_keys(const ComparedObject& document, ObservedObjects& objects);
-
-// Reads the termination message of the init container that builds the password file.
-void observe_disabled_users(const Value& pod, ObservedObject& out);
 
 }  // namespace pvg

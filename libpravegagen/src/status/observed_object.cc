@@ -14,7 +14,6 @@
 #include "program/documents.h"
 #include "resources/component.h"
 #include "status/controller_uri.h"
-#include "status/needed_secrets.h"
 #include "status/server_report.h"
 #include "text/image_reference.h"
 #include "text/trim.h"
@@ -173,7 +172,6 @@ void observe_pod(const PodView& live, ObservedObject& out) {
   if (is_of_set && live.is_on_lost_node())
     out.troubles = {{is_going ? Weight::blocks : Weight::waits, Reason::node_lost, lost_node_advice(live), kIfVolumeLost}};
   if (live.is_unready()) observe_last_exit(live.tree(), out);
-  if (!is_going) observe_disabled_users(live.tree(), out);
   const std::vector<std::string_view> claims = live.claim_names();
   out.pod = {.owner = std::string(live.controller().text_at("name")),
              .revision = std::string(live.revision()),
