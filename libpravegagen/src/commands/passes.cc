@@ -20,6 +20,7 @@
 #include "program/settings.h"
 #include "resolve/resolve.h"
 #include "resources/spec_access.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -34,6 +35,15 @@ void assign_namespaces(DecodedInput& input, const CompileOptions& options) {
   };
   std::ranges::for_each(input.program.config_maps, assign);
   for_each_resource(input.program, assign);
+}
+
+void attach_variables(Program& program) {
+  const ResourceIndex<InputConfigMap> config_maps(program.config_maps);
+  const auto attach = [&](auto& resource, const std::optional<std::string>& name) {
+    if (const InputConfigMap* map = config_maps.find(resource.namespace_, trim(value_or_empty(name)))) resource.variables = map->data;
+  };
+  for (BookkeeperResource& resource : program.bookkeeper) attach(resource, resource.spec.env_vars);
+  for (PravegaResource& resource : program.pravega) attach(resource, value_or_empty(resource.spec.pravega).segment_store_env_vars);
 }
 
 Owners owners_of(const Run& run) {
@@ -142,6 +152,7 @@ DecodedInput decode(std::vector<Document> documents, const Compilation& compilat
   const auto server = out.mode == Mode::hardened ? std::optional(out.platform.kubernetes) : std::nullopt;
   out.program = decode_program(sources, out.documents, out.mode, options.unknown_fields, diagnostics, server);
   assign_namespaces(out, options);
+  attach_variables(out.program);
   if (!out.program.has_resources() && !diagnostics.has_errors()) {
     Diagnostic nothing;
     nothing.code = Code::nothing_to_render;

@@ -23,6 +23,8 @@ void add_inline_secrets(const ConfigModel& secrets, const WorkloadModel& workloa
 
 // The servers must already be in the graph.
 void add_streams(const StreamsModel& model, Graph& graph);
+// Gives the Job the file that the segment stores have at `path`.
+void add_trust_store(const Value& store_template, std::string_view path, Value& job_spec);
 
 // What is made on request; nothing when the workload has none.
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph);

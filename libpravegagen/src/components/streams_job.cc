@@ -38,14 +38,22 @@ Value streams_pod_parts(const StreamsModel& model) {
   return at(kube::pod_template_value(pod), "spec");
 }
 
-Value streams_pod(const StreamsModel& model, const kube::PodTemplate& server) {
+Value server_template(const StreamsModel& model, Component component, const Graph& graph) {
+  const auto server = std::ranges::find_if(graph.nodes, [&](const Node& node) {
+    return node.origin == model.workload.origin && node.component == component && node.role == Role::workload;
+  });
+  const kube::PodTemplate& pod = *pod_template_of(*server);
+  return pod.merged.is_null() ? kube::pod_template_value(pod) : pod.merged;
+}
+
+Value streams_pod(const StreamsModel& model, const Graph& graph) {
   const Value parts = streams_pod_parts(model);
   Value labels;
   for (const auto& [key, value] : model.workload.labels.object) labels.set(key, value);
   Value container = items(at(parts, "containers")).front();
   container.erase("image");  // The server's pod template can override both.
   container.erase("imagePullPolicy");
-  Value pod = job_pod(server.merged.is_null() ? kube::pod_template_value(server) : server.merged, JobRole::client, container, labels);
+  Value pod = job_pod(server_template(model, model.template_of, graph), JobRole::client, container, labels);
   add_job_metadata(model.workload.job_metadata, JobRole::client, pod);
 
   Value& spec = *pod.find("spec");
@@ -61,6 +69,7 @@ Value streams_pod(const StreamsModel& model, const kube::PodTemplate& server) {
   Value::List volumes = items(at(spec, "volumes"));
   for (const Value& volume : items(at(parts, "volumes"))) volumes.push_back(volume);
   if (!volumes.empty()) spec.set("volumes", std::move(volumes));
+  if (!model.trust_store.empty()) add_trust_store(server_template(model, Component::segment_store, graph), model.trust_store, spec);
   return pod;
 }
 
@@ -82,11 +91,8 @@ void run_until_success(const std::string& own_checksum, kube::Job& job, ConfigMo
 
 void add_streams(const StreamsModel& model, Graph& graph) {
   const WorkloadModel& workload = model.workload;
-  const auto server = std::ranges::find_if(graph.nodes, [&](const Node& node) {
-    return node.origin == workload.origin && node.component == model.template_of && node.role == Role::workload;
-  });
   kube::Job job;
-  job.pod.merged = streams_pod(model, *pod_template_of(*server));
+  job.pod.merged = streams_pod(model, graph);
   job.backoff_limit = streams::kRetries;
   const std::string own_checksum = checksum(compact_json(job.pod.merged));
   ConfigModel config = model.config;

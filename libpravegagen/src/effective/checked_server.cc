@@ -69,8 +69,26 @@ bool could_become(std::string_view written, std::string_view value) {
   return trim(written) == trim(value) || find_shell_sign(written) != std::string_view::npos;
 }
 
+// Finds the last item of the JVM lists with an option that starts with `prefix` and could produce `rest` after it.
+const Value* jvm_list_item(const Value& lists, std::string_view prefix, std::string_view rest) {
+  const Value* out = nullptr;
+  for (const Member& list : members(lists)) {
+    if (const Value* item = jvm_list_item(list.value, prefix, rest)) out = item;
+  }
+  for (const Value& item : items(lists)) {
+    if (!item.is_string() || item.string().find(prefix) == std::string::npos) continue;
+    for (const std::string& option : single_jvm_options({item.string()})) {
+      if (!option.starts_with(prefix)) continue;
+      const std::string_view written = std::string_view(option).substr(prefix.size());
+      if (written.empty() ? rest.empty() : written.front() == '=' && could_become(written.substr(1), rest)) out = &item;
+    }
+  }
+  return out;
+}
+
 // Finds the variable in which a setting is written. `part` is its text, in case the variable also includes others with $(NAME).
-Cause variable_cause(const CheckedServer& server, const Origin& origin, std::string_view part) {
+// Such a variable can have a property twice, so the `value` of a property decides which one the user wrote.
+Cause variable_cause(const CheckedServer& server, const Origin& origin, std::string_view part, const std::string* value = nullptr) {
   if (origin.kind == Origin::Kind::image) return {};
   const bool is_in_env = origin.kind == Origin::Kind::env;
   if (is_in_env) {
@@ -79,7 +97,11 @@ Cause variable_cause(const CheckedServer& server, const Origin& origin, std::str
       if (item == nullptr) continue;
       const std::string_view text = item->text_at("value");
       const bool is_list = origin.key.ends_with("OPTS") || origin.key.ends_with("OPTIONS") || origin.key.ends_with("FLAGS");
-      if (!is_list || text.find("$(") == std::string_view::npos || text.find(part) != std::string_view::npos) {
+      const std::string option = concat({"-D", part});
+      const bool has_other_value = value != nullptr && text.find(option + "=") != std::string_view::npos &&
+                                   jvm_list_item(Value::list({text}), option, *value) == nullptr;
+      const bool has_part = text.find(part) != std::string_view::npos && !has_other_value;
+      if (!is_list || text.find("$(") == std::string_view::npos || has_part) {
         return in_input(server, Route::variable, item);
       }
     }
@@ -101,23 +123,6 @@ Cause variable_cause(const CheckedServer& server, const Origin& origin, std::str
 Cause at_variable_value(Cause cause) {
   if (const Value* value = cause.route == Route::variable ? cause.node->find("value") : nullptr) cause.node = value;
   return cause;
-}
-
-// Finds the last item of the JVM lists with an option that starts with `prefix` and could produce `rest` after it.
-const Value* jvm_list_item(const Value& lists, std::string_view prefix, std::string_view rest) {
-  const Value* out = nullptr;
-  for (const Member& list : members(lists)) {
-    if (const Value* item = jvm_list_item(list.value, prefix, rest)) out = item;
-  }
-  for (const Value& item : items(lists)) {
-    if (!item.is_string() || item.string().find(prefix) == std::string::npos) continue;
-    for (const std::string& option : single_jvm_options({item.string()})) {
-      if (!option.starts_with(prefix)) continue;
-      const std::string_view written = std::string_view(option).substr(prefix.size());
-      if (written.empty() ? rest.empty() : written.front() == '=' && could_become(written.substr(1), rest)) out = &item;
-    }
-  }
-  return out;
 }
 
 }  // namespace
@@ -176,7 +181,7 @@ Cause CheckedServer::cause_of_property(const Setting& property) const {
       !has_same_setting(before_overlays->overridden, property)) {
     return by_overlay(*this, property.spelling, property.origin);
   }
-  if (Cause cause = variable_cause(*this, property.origin, property.spelling)) return at_variable_value(std::move(cause));
+  if (Cause cause = variable_cause(*this, property.origin, property.spelling, &property.value)) return at_variable_value(std::move(cause));
   const Property* known = property.found.property;
   const bool is_generated = known != nullptr && known->effect == Effect::rendered && config.product == Product::zookeeper;
   if (is_generated && config.property(property.name) == &property) {

@@ -10,7 +10,10 @@
 namespace pvg {
 
 TextList java_options(std::string_view cluster, const TextList& jvm_options, std::initializer_list<const TextMap*> properties) {
-  TextList merged = merge_jvm_options({concat({"-Dpravegaservice.clusterName=", cluster})}, jvm_options);
+  return sorted_java_options(merge_jvm_options({concat({"-Dpravegaservice.clusterName=", cluster})}, jvm_options), properties);
+}
+
+TextList sorted_java_options(TextList merged, std::initializer_list<const TextMap*> properties) {
   // Properties first, which is nearly the order.
   TextList all;
   for (const TextMap* map : properties) {

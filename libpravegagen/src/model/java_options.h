@@ -13,6 +13,7 @@ namespace pvg {
 // controllers/pravega_segmentstore.go MakeSegmentstoreConfigMap, controllers/pravega_controller.go MakeControllerConfigMap.
 [[nodiscard]] TextList java_options(std::string_view cluster, const TextList& jvm_options,
                                     std::initializer_list<const TextMap*> properties);
+[[nodiscard]] TextList sorted_java_options(TextList merged, std::initializer_list<const TextMap*> properties);
 
 // The options as the images' start scripts have to find them in a variable: they split it at blanks and then run it through
 // `eval`, so what a shell would take for its own is quoted. Only ${NAME} is left to it, the container's variable.

@@ -365,6 +365,7 @@ struct StreamsModel {
   Component template_of = Component::controller;  // The pod is derived from the pods of this component.
   WorkloadModel workload;                         // It lists what differs from those pods.
   std::string await_script;
+  std::string trust_store;  // The path of the CA in the container of the segment stores. It is empty without TLS.
   std::string script;
   std::vector<EnvSourceModel> env_from;
   std::vector<SecretMount> secrets;

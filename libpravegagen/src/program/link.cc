@@ -254,10 +254,6 @@ Links link(Program& program, Mode mode, std::string_view cluster_domain, Diagnos
       const auto index = static_cast<std::size_t>(found.bookkeeper - program.bookkeeper.data());
       if (links.bookkeeper[index].pravega == nullptr) links.bookkeeper[index].pravega = &resource;
     }
-    const std::string_view variables = trim(value_or_empty(value_or_empty(resource.spec.pravega).segment_store_env_vars));
-    for (const InputConfigMap& map : program.config_maps) {
-      if (map.name == variables && map.namespace_ == resource.namespace_) found.variables = &map;
-    }
     links.pravega.push_back(found);
   }
   return links;

@@ -15,7 +15,6 @@ namespace pvg {
 struct PravegaLinks {
   const ZookeeperResource* zookeeper = nullptr;    // null: external
   const BookkeeperResource* bookkeeper = nullptr;  // null: external
-  const InputConfigMap* variables = nullptr;       // The ConfigMap of segmentStoreEnvVars, if the input contains it.
   std::string zookeeper_members;                   // If set, the servers use this list instead of the Service in zookeeperUri.
 };
 

@@ -9,7 +9,6 @@
 #include "catalog/properties.h"
 #include "catalog/storage_limits.h"
 #include "resources/component.h"
-#include "resources/object_names.h"
 #include "resources/operator_values.h"
 #include "resources/spec_access.h"
 #include "schema/pass_through_type.h"
@@ -37,7 +36,7 @@ std::int64_t file_bytes(std::int64_t share, std::int64_t least_mebi, std::int64_
 
 // One ledger of each container fits into a quarter of a bookie's ledger volumes. Ledgers are as large as that permits, up to Pravega's
 // default, because a segment store can run out of heap if the writes that queue up during a pause exceed one ledger.
-std::int64_t ledger_bytes(const PravegaSpec& pravega, const BookkeeperResource* bookkeeper) {
+std::int64_t ledger_bytes(std::int64_t containers, const BookkeeperResource* bookkeeper) {
   std::int64_t volume = kDefaultVolume;
   std::int64_t volumes = 1;
   if (bookkeeper != nullptr) {
@@ -45,45 +44,13 @@ std::int64_t ledger_bytes(const PravegaSpec& pravega, const BookkeeperResource* 
     volume = requested_bytes(storage.ledger_volume_claim_template);
     if (storage.layout != "shared") volumes = std::ssize(directory_paths(kLedgerDirectories, value_or_empty(bookkeeper->spec.options)));
   }
-  const std::int64_t share = volume / 4 / std::max<std::int64_t>(segment_containers(pravega), 1);
+  const std::int64_t share = volume / 4 / std::max<std::int64_t>(containers, 1);
   return file_bytes(std::min(share, kGibi) * volumes, 32, 1024);
 }
 
-bool mentions_text(const Value& value, std::string_view text) {
-  if (value.is_string()) return value.string().find(text) != std::string::npos;
-  return std::ranges::any_of(items(value), [&](const Value& item) { return mentions_text(item, text); }) ||
-         std::ranges::any_of(members(value), [&](const Member& member) { return mentions_text(member.value, text); });
-}
-
-bool mentions_text(const TextList& options, std::string_view text) {
-  return std::ranges::any_of(options, [&](const std::string& one) { return one.find(text) != std::string::npos; });
-}
-
-// A generated JVM option would override the same option in a variable such as JAVA_TOOL_OPTIONS.
-bool sets_jvm_option(const WorkloadModel& workload, const TextList& jvm_options, std::string_view prefix) {
-  return mentions_text(jvm_options, prefix) || mentions_text(workload.pass_through.extra_env, prefix) ||
-         mentions_text(workload.pod_patch, prefix);
-}
-
-// Returns the -D options, if the bookie is configured to read its settings from them.
-TextMap bookie_system_properties(const TextList& jvm_options) {
-  TextMap out;
-  if (!mentions_text(jvm_options, "-Dorg.apache.bookkeeper.conf.readsystemproperties")) return out;
-  for (const std::string& words : jvm_options) {
-    for (const std::string_view word : split(words, ' ')) {
-      const std::size_t sign = word.find('=');
-      if (word.starts_with("-D") && sign != std::string_view::npos) out.set(word.substr(2, sign - 2), std::string(word.substr(sign + 1)));
-    }
-  }
-  return out;
-}
-
 // Returns the server's CPU, memory and ephemeral storage after podTemplate is applied.
-Value server_resources(const WorkloadModel& workload) {
-  Value patch;
-  for (const Value& container : items(at(workload.pod_patch, {"spec", "containers"}))) {
-    if (is_server_container(container.text_at("name"))) patch = at(container, "resources");
-  }
+Value server_resources(Component component, const WorkloadModel& workload) {
+  const Value& patch = at(server_patch(workload.pod_patch, component), "resources");
   Value out;
   for (const std::string_view part : {"limits", "requests"}) {
     Value amounts;
@@ -98,81 +65,40 @@ Value server_resources(const WorkloadModel& workload) {
 }
 
 // A container whose resources podTemplate sets keeps its small defaults. A limit from the user could be below the server's request.
-void inherit_resources(const WorkloadModel& workload, std::string_view name_prefix, Value& resources) {
+void inherit_resources(const Value& of_server, const WorkloadModel& workload, std::string_view name_prefix, Value& resources) {
   for (const Value& container : items(at(workload.pod_patch, {"spec", "initContainers"}))) {
     if (container.text_at("name").starts_with(name_prefix) && container.find("resources") != nullptr) return;
   }
-  resources = server_resources(workload);
+  resources = of_server;
 }
 
-// The segment store's properties, to which hardened mode adds only those that the user has not set under any name.
-struct OfferedProperties {
-  const TextList& jvm_options;
-  const WorkloadModel& workload;
-  TextMap& properties;
-
-  [[nodiscard]] bool has_name(std::string_view name) const {
-    return properties.contains(name) || sets_jvm_option(workload, jvm_options, concat({"-D", name, "="}));
-  }
-  [[nodiscard]] bool is_given(std::string_view key) const {
-    const auto is_used = [&](const PropertyAlias& alias) { return has_name(alias.name()); };
-    return has_name(key) || std::ranges::any_of(aliases_of(*find_property(Product::pravega, key).property), is_used);
-  }
-  [[nodiscard]] bool has_value(std::string_view name, std::string_view value) const {
-    return option(properties, name) == value || sets_jvm_option(workload, jvm_options, concat({"-D", name, "=", value}));
-  }
-  void offer(std::string_view key, std::string value) const {
-    if (!is_given(key)) properties.set(key, std::move(value));
-  }
-};
-
-// Returns the value of a segment store's variable, if the user sets it. A later source takes precedence, as in the pod.
-std::string_view own_variable(std::string_view name, const LongTermStorage& storage, const PravegaLinks& links,
-                              const WorkloadModel& workload) {
-  std::string_view out = option(value_or_empty(value_or_empty(storage.custom).env), name).value_or("");
-  if (links.variables != nullptr) out = option(links.variables->data, name).value_or(out);
-  const auto read = [&](const Value& variables) {
-    for (const Value& one : items(variables)) {
-      if (one.text_at("name") == name) out = one.text_at("value");
-    }
-  };
-  read(workload.pass_through.extra_env);
-  for (const Value& container : items(at(workload.pod_patch, {"spec", "containers"}))) {
-    if (container.text_at("name") == names::kSegmentStoreContainer) read(at(container, "env"));
-  }
-  return out;
+// Adds a property unless the user has set it, under any name and by any route.
+void offer_unless_set(const UserSettings& user, std::string_view key, std::string value, TextMap& properties) {
+  if (user.property(key) == nullptr) properties.emplace(key, std::move(value));
 }
 
-void add_storage_settings(const LongTermStorage& storage, const PravegaLinks& links, std::int64_t heap, const OfferedProperties& offered) {
+void add_storage_settings(const UserSettings& user, std::int64_t heap, TextMap& properties) {
   namespace limits = storage_limits;
-  const std::string_view variable = own_variable("TIER2_STORAGE", storage, links, offered.workload);
-  // The entry point turns TIER2_STORAGE into an option. Only the earlier name of that option and these two variables override it.
-  const bool has_type_variable = !storage.custom || !variable.empty();
-  const std::string last_options = concat({own_variable("PRAVEGA_SEGMENTSTORE_OPTS", storage, links, offered.workload), " ",
-                                           own_variable("_JAVA_OPTIONS", storage, links, offered.workload)});
-  const bool appends = !offered.has_value(limits::kAppends, "false");
-  for (const auto& [type, has_field] : {std::pair{"S3", storage.s3.has_value()},
-                                        {"EXTENDEDS3", storage.ecs.has_value()},
-                                        {"AZURE", storage.azure.has_value()},
-                                        {"GCP", storage.gcp.has_value()}}) {
-    const bool is_in_option = has_type_variable ? last_options.find(concat({limits::kType, "=", type})) != std::string::npos
-                                                : offered.has_value(limits::kType, type);
-    if (!has_field && variable != type && !is_in_option && !offered.has_value("pravegaservice.storageImplementation", type)) continue;
-    if (limits::joins_by_multipart_copy(type, appends)) offered.offer(limits::kDefragmentation, "false");
-    if (std::string_view(type) == "GCP") offered.offer(limits::kThreads, std::to_string(limits::gcs_threads(heap)));
-    if (std::string_view(type) != "AZURE") continue;
-    for (const limits::ChunkSize& size : limits::kAzureChunkSizes) offered.offer(size.key, std::to_string(size.bytes));
-  }
+  const auto offer = [&](std::string_view key, std::string value) { offer_unless_set(user, key, std::move(value), properties); };
+  const std::string_view type = user.text(limits::kType);
+  if (limits::joins_by_multipart_copy(type, user.is_enabled(limits::kAppends))) offer(limits::kDefragmentation, "false");
+  if (type == "GCP") offer(limits::kThreads, std::to_string(limits::gcs_threads(heap)));
+  if (type != "AZURE") return;
+  for (const limits::ChunkSize& size : limits::kAzureChunkSizes) offer(size.key, std::to_string(size.bytes));
 }
 
 }  // namespace
 
-void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList& jvm_options, TextMap& variables) {
-  const TextMap from_jvm = bookie_system_properties(jvm_options);
+void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const UserSettings& user, TextMap& variables) {
+  // The generated variables do not depend on the user's variables, which override them. The start script then adapts the intervals.
+  TextMap in_spec;
+  for (const UserSettings::Setting& setting : user.properties) {
+    if (UserSettings::is_in_spec(setting)) in_spec.set(setting.name, setting.value);
+  }
   const auto offer = [&](std::string_view key, const std::string& value) {
-    if (!from_jvm.contains(key)) variables.emplace(concat({"BK_", key}), value);
+    if (!in_spec.contains(key)) variables.emplace(concat({"BK_", key}), value);
   };
-  const auto number = [&](std::string_view key) { return number_in(variables, concat({"BK_", key}), number_in(from_jvm, key, 0)); };
+  const auto number = [&](std::string_view key) { return number_in(variables, concat({"BK_", key}), number_in(in_spec, key, 0)); };
   const BookkeeperStorage& storage = value_or_empty(spec.storage);
   const std::int64_t journal = counted_bytes(storage.journal_volume_claim_template);
   const std::int64_t journals =
@@ -187,23 +113,17 @@ void add_bookie_disk_settings(const BookkeeperClusterSpec& spec, const TextList&
   offer("minorCompactionInterval", std::to_string(compaction::minor_interval(number("gcWaitTime"))));
   offer("majorCompactionInterval", std::to_string(compaction::major_interval(number("gcWaitTime"), number("minorCompactionInterval"))));
   // Compaction blocks garbage collection, and the default rate would take minutes for a log of small entries.
-  if (!variables.contains("BK_compactionRate") && !from_jvm.contains("compactionRate")) offer("compactionRateByEntries", "50000");
+  if (!in_spec.contains("compactionRate")) offer("compactionRateByEntries", "50000");
   // A bookie must become read-only while compaction still has space, and must then keep compacting.
   offer("diskCheckInterval", "2000");
   offer("isForceGCAllowWhenNoSpace", "true");
 }
 
-void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& links, const WorkloadModel& workload,
-                                const memory::Plan& memory, TextMap& properties) {
-  TextList jvm_options = value_or_empty(pravega.segment_store_jvm_options);
-  if (links.variables != nullptr) {
-    for (const auto& [name, value] : links.variables->data) jvm_options.push_back(value);
-  }
-  const OfferedProperties offered{jvm_options, workload, properties};
-  const auto offer = [&](std::string_view key, std::int64_t value) { offered.offer(key, std::to_string(value)); };
-  add_storage_settings(value_or_empty(pravega.longterm_storage), links, memory.heap, offered);
+void add_segment_store_settings(const UserSettings& user, const PravegaLinks& links, const memory::Plan& memory, TextMap& properties) {
+  const auto offer = [&](std::string_view key, std::int64_t value) { offer_unless_set(user, key, std::to_string(value), properties); };
+  add_storage_settings(user, memory.heap, properties);
   const std::int64_t direct_memory = memory.direct;
-  const std::int64_t ledger = ledger_bytes(pravega, links.bookkeeper);
+  const std::int64_t ledger = ledger_bytes(user.integer(kContainerCountOption), links.bookkeeper);
   offer("bookkeeper.ledger.size.max", ledger);
   // A container keeps the writes since its last checkpoint on the bookies, and it cannot start unless they fit into the cache. By default,
   // they can be 300 MiB.
@@ -220,9 +140,7 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   offer("pravegaservice.container.parallelStarts", 4);
 
   // These properties are not options of Pravega, so the catalog does not know them.
-  const auto offer_property = [&](std::string_view name, const char* value) {
-    if (!offered.has_name(name)) properties.set(name, value);
-  };
+  const auto offer_property = [&](std::string_view name, const char* value) { offer_unless_set(user, name, value, properties); };
   // By default, a recovery waits 2 seconds for an unreachable bookie in each batch of 64 entries, and 30 seconds in the last one. Only the
   // rack-aware policy of BookKeeper's client reads from registered bookies first. It needs no racks.
   offer_property("org.apache.bookkeeper.conf.readsystemproperties", "true");
@@ -240,7 +158,9 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   constexpr std::string_view kTarget = "pravegaservice.cache.utilization.percent.target";
   const std::int64_t half = std::max<std::int64_t>(direct_memory / 2, 1);
   std::int64_t cache = half;
-  if (half < 1536 * kMebi && !offered.is_given(kSize) && !offered.is_given(kMost) && !offered.is_given(kTarget)) {
+  const bool has_own_size = user.overriding(kSize, std::to_string(half)) != nullptr;
+  const bool has_own_thresholds = user.property(kMost) != nullptr || user.property(kTarget) != nullptr;
+  if (half < 1536 * kMebi && !has_own_size && !has_own_thresholds) {
     // The cache allocates memory on demand. It needs more than its half to recover a log that was written with the default checkpoints.
     cache = std::max(half, std::min(direct_memory - (128 * kMebi), 640 * kMebi));
     const std::int64_t most = std::max<std::int64_t>(100 - (160 * kMebi * 100 / half), 50);
@@ -250,28 +170,35 @@ void add_segment_store_settings(const PravegaSpec& pravega, const PravegaLinks& 
   properties.emplace(kSize, std::to_string(cache));
 }
 
-void add_controller_settings(const TextList& jvm_options, const WorkloadModel& workload, TextMap& properties) {
+void add_controller_settings(const UserSettings& user, TextMap& properties) {
   // The health endpoints answer from a cache, which is refreshed every 10 seconds by default. A refresh only reads flags in memory.
-  OfferedProperties{jvm_options, workload, properties}.offer("controller.health.frequency.seconds", "1");
+  offer_unless_set(user, "controller.health.frequency.seconds", "1", properties);
 }
 
 std::int64_t processor_count(const Quantity& cpu_limit) { return std::clamp<std::int64_t>(cpu_limit.value(), 2, 1024); }
 
-void add_processor_count(const WorkloadModel& workload, TextList& jvm_options) {
-  const Value resources = server_resources(workload);
+void add_processor_count(const UserSettings& user, const WorkloadModel& workload, TextList& jvm_options) {
+  const Value resources = server_resources(user.component, workload);
   const std::optional<Quantity> limit = quantity_of(&at(resources, {"limits", "cpu"}));
-  if (!limit || limit->is_zero() || sets_jvm_option(workload, jvm_options, kProcessorCountOption)) return;
+  if (!limit || limit->is_zero() || user.has_jvm_option(kProcessorCountOption)) return;
   jvm_options.push_back(concat({kProcessorCountOption, std::to_string(processor_count(*limit))}));
 }
 
 void size_init_containers(Model& model) {
-  for_each_workload(model, [](Component /*component*/, WorkloadModel& workload) {
-    for (PreparationModel& one : workload.preparations) inherit_resources(workload, one.container, one.resources);
+  for_each_workload(model, [](Component component, WorkloadModel& workload) {
+    const Value resources = server_resources(component, workload);
+    for (PreparationModel& one : workload.preparations) inherit_resources(resources, workload, one.container, one.resources);
     if (workload.secret_properties)
-      inherit_resources(workload, workload.secret_properties->container, workload.secret_properties->resources);
+      inherit_resources(resources, workload, workload.secret_properties->container, workload.secret_properties->resources);
   });
-  for_each_plugins(model,
-                   [](PluginsModel& plugins, WorkloadModel& workload) { inherit_resources(workload, "plugin-", plugins.resources); });
+  const auto size_plugins = [](Component component, auto& server) {
+    if (server.plugins)
+      inherit_resources(server_resources(component, server.workload), server.workload, "plugin-", server.plugins->resources);
+  };
+  for (PravegaModel& pravega : model.pravega) {
+    size_plugins(Component::controller, pravega.controller);
+    size_plugins(Component::segment_store, pravega.segment_store);
+  }
 }
 
 }  // namespace pvg::hardened

@@ -95,12 +95,10 @@ void add_external_name(std::string_view service, std::string_view domain, TextMa
   annotations.emplace(names::kNewExternalDnsAnnotation, name);
 }
 
-bool replaces_probe(const WorkloadModel& workload, std::string_view container, std::string_view probe) {
-  return std::ranges::any_of(items(at(workload.pod_patch, {"spec", "containers"})), [&](const Value& one) {
-    const Value* given = one.text_at("name") == container ? one.find(probe) : nullptr;
-    return given != nullptr &&
-           (given->is_null() || std::ranges::any_of(members(*given), [](const Member& member) { return member.value.is_map(); }));
-  });
+bool replaces_probe(const WorkloadModel& workload, Component server, std::string_view probe) {
+  const Value* given = server_patch(workload.pod_patch, server).find(probe);
+  const auto is_handler = [](const Member& member) { return member.value.is_map(); };
+  return given != nullptr && (given->is_null() || std::ranges::any_of(members(*given), is_handler));
 }
 
 void finish_probes(WorkloadModel& workload) {

@@ -11,6 +11,7 @@
 #include "model/platform.h"
 #include "program/link.h"
 #include "resources/resource.h"
+#include "settings/user_settings.h"
 
 namespace pvg {
 
@@ -18,7 +19,7 @@ namespace pvg {
 
 // One set of bookies, or one for each zone with rack awareness.
 [[nodiscard]] std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, const BookkeeperLinks& links,
-                                                         const Program& program, const Platform& platform);
+                                                         const Platform& platform);
 
 [[nodiscard]] PravegaModel harden_pravega(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform);
 
@@ -58,7 +59,7 @@ void set_timing(const Timing& timing, const std::optional<Probe>& user, kube::Pr
 void add_external_name(std::string_view service, std::string_view domain, TextMap& annotations);
 
 // Whether the pod template override removes this probe of the container, or sets its handler.
-[[nodiscard]] bool replaces_probe(const WorkloadModel& workload, std::string_view container, std::string_view probe);
+[[nodiscard]] bool replaces_probe(const WorkloadModel& workload, Component server, std::string_view probe);
 
 // Derives a startup probe from the liveness probe. It allows 15 minutes for a server that waits for others or replays its log.
 // Also shortens the grace period after a failed liveness probe: a server that does not respond ignores SIGTERM too, and its clients

@@ -13,18 +13,6 @@ namespace pvg::hardened {
 
 namespace {
 
-bool sets_embedded_variable(const BookkeeperResource& resource, const Program& program) {
-  for (const Value& container : items(at(value_or_empty(resource.spec.pod_template), {"spec", "containers"}))) {
-    for (const Value& variable : items(at(container, "env"))) {
-      if (variable.text_at("name") == kEmbeddedAutoRecovery) return true;
-    }
-  }
-  return std::ranges::any_of(program.config_maps, [&](const InputConfigMap& map) {
-    const bool is_read = map.name == trim(value_or_empty(resource.spec.env_vars)) && map.namespace_ == resource.namespace_;
-    return is_read && map.data.contains(kEmbeddedAutoRecovery);
-  });
-}
-
 // An autoscaler or a chart value adds bookies without a new rendering.
 bool can_have_several(const BookieModel& bookies, const Platform& platform) {
   const bool chart_can_scale = platform.tool == Tool::helm && platform.has_nodes_for(2);
@@ -50,9 +38,8 @@ void add_probes(WorkloadModel& workload) {
 
 }  // namespace
 
-bool separates_auto_recovery(const BookkeeperResource& resource, const Program& program) {
-  const bool has_option = value_or_empty(resource.spec.options).contains("autoRecoveryDaemonEnabled");
-  return resource.spec.auto_recovery.value_or(true) && !has_option && !sets_embedded_variable(resource, program);
+bool separates_auto_recovery(const BookkeeperClusterSpec& spec, const UserSettings& user) {
+  return spec.auto_recovery.value_or(true) && user.variable(kEmbeddedAutoRecovery) == nullptr;
 }
 
 std::optional<WorkloadModel> auto_recovery_workload(const BookkeeperResource& resource, const Platform& platform,
@@ -81,7 +68,7 @@ std::optional<WorkloadModel> auto_recovery_workload(const BookkeeperResource& re
   // The thread pools and the memory of the allocator grow with the processor count.
   workload.env.push_back({"AUTORECOVERY_OPTS", join(memory::with_sizes({"-XX:ActiveProcessorCount=2"}, plan, memory::kAutoRecovery), " ")});
   // A user who replaces the bookies' readiness probe can have changed the HTTP server, whose options apply here too.
-  if (!replaces_probe(bookie, names::kBookieContainer, "readinessProbe")) add_probes(workload);
+  if (!replaces_probe(bookie, Component::bookie, "readinessProbe")) add_probes(workload);
   return workload;
 }
 

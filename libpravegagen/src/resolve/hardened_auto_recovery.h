@@ -6,6 +6,7 @@
 #include "model/model.h"
 #include "model/platform.h"
 #include "resources/resource.h"
+#include "settings/user_settings.h"
 
 namespace pvg::hardened {
 
@@ -13,7 +14,7 @@ namespace pvg::hardened {
 inline constexpr std::string_view kReplacedByDeployment = "off";
 
 // False if the user disables AutoRecovery, or sets autoRecoveryDaemonEnabled as an option or as a variable.
-[[nodiscard]] bool separates_auto_recovery(const BookkeeperResource& resource, const Program& program);
+[[nodiscard]] bool separates_auto_recovery(const BookkeeperClusterSpec& spec, const UserSettings& user);
 
 // Returns nothing if the cluster can have only one bookie, because no other bookie could receive a replica.
 [[nodiscard]] std::optional<WorkloadModel> auto_recovery_workload(const BookkeeperResource& resource, const Platform& platform,

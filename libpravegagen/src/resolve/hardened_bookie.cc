@@ -54,14 +54,11 @@ ComponentLabels bookie_labels(const BookkeeperResource& resource, const Platform
 
 // What tells the bookies where the linked Pravega cluster looks for its ledgers, unless a ConfigMap of the input that envVars names
 // does.
-TextMap ledger_variables(const BookkeeperResource& resource, const BookkeeperLinks& links, const Program& program) {
-  const std::string named(trim(value_or_empty(resource.spec.env_vars)));
-  for (const InputConfigMap& config : program.config_maps) {
-    const auto name = config.data.find("PRAVEGA_CLUSTER_NAME");
-    if (config.name == named && config.namespace_ == resource.namespace_ && name != config.data.end()) return {};
-  }
-  if (links.pravega == nullptr) return {};
-  const TextMap given = ledger_path_variables(ledger_path_option(value_or_empty(links.pravega->spec.pravega)).value.value_or(""));
+TextMap ledger_variables(const BookkeeperResource& resource, const BookkeeperLinks& links) {
+  if (links.pravega == nullptr || resource.variables.contains("PRAVEGA_CLUSTER_NAME")) return {};
+  const UserSettings stores(*links.pravega, Component::segment_store);
+  const UserSettings::Setting* path = stores.property("bookkeeper.ledger.path");
+  const TextMap given = path != nullptr ? ledger_path_variables(path->value) : TextMap();
   return given.empty() ? TextMap{{"PRAVEGA_CLUSTER_NAME", links.pravega->name}} : given;
 }
 
@@ -86,12 +83,12 @@ BookkeeperJvmOptions single_options(const BookkeeperClusterSpec& spec) {
 }
 
 // Adds the options that none of the four lists sets. The image writes a heap dump only if the user enables it.
-void add_derived_options(const BookkeeperJvmOptions& jvm, TextList& extra, WorkloadModel& workload) {
+void add_derived_options(const UserSettings& user, const BookkeeperJvmOptions& jvm, TextList& extra, WorkloadModel& workload) {
   TextList all = extra;
   for (const auto* list : {&jvm.memory_opts, &jvm.gc_opts, &jvm.gc_logging_opts}) all.insert(all.end(), (*list)->begin(), (*list)->end());
   const std::ptrdiff_t given = std::ssize(all);
   if (std::ranges::count(all, "-XX:+HeapDumpOnOutOfMemoryError") > 0) hardened::keep_heap_dump(all, workload);
-  hardened::add_processor_count(workload, all);
+  hardened::add_processor_count(user, workload, all);
   extra.insert(extra.end(), all.begin() + given, all.end());
 }
 
@@ -104,8 +101,8 @@ void say_what_images_say(const TextMap& options, TextMap& data) {
 }
 
 // `data` has the settings for TLS and for the place of AutoRecovery, and `tls_options` are JVM options.
-TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptions& jvm, const memory::Plan& plan, const TextMap& ledgers,
-                    TextMap data, TextList tls_options, WorkloadModel& workload) {
+TextMap config_data(const BookkeeperResource& resource, const UserSettings& user, const BookkeeperJvmOptions& jvm, const memory::Plan& plan,
+                    const TextMap& ledgers, TextMap data, TextList tls_options, WorkloadModel& workload) {
   const BookkeeperClusterSpec& spec = resource.spec;
   TextList extra = *jvm.extra_opts;
   if (extra.empty()) extra.emplace_back("-XX:+ExitOnOutOfMemoryError");
@@ -113,7 +110,7 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   // bookie then exits, and the shell prints errors on every call.
   add_default_property("-Dvertx.cacheDirBase=/tmp/vertx", extra);
   if (is_apache_bookkeeper(spec)) add_default_property("-Dbookkeeper.shell.log.dir=/opt/bookkeeper/logs", extra);
-  add_derived_options(jvm, extra, workload);
+  add_derived_options(user, jvm, extra, workload);
   extra.insert(extra.end(), std::make_move_iterator(tls_options.begin()), std::make_move_iterator(tls_options.end()));
   data.merge({
       {"BOOKIE_MEM_OPTS", join(memory::bookie_options(*jvm.memory_opts, plan), " ")},
@@ -136,7 +133,7 @@ TextMap config_data(const BookkeeperResource& resource, const BookkeeperJvmOptio
   for (const auto& [key, value] : value_or_empty(spec.options)) {
     if (!steers_volumes(key)) data.set("BK_" + key, value);
   }
-  hardened::add_bookie_disk_settings(spec, extra, data);
+  hardened::add_bookie_disk_settings(spec, user, data);
   if (is_apache_bookkeeper(spec)) say_what_images_say(value_or_empty(spec.options), data);
   hardened::add_bookie_metrics(spec.metrics, data);
   if (hardened::is_rack_aware(resource)) hardened::add_bookie_topology(resource, data);
@@ -169,7 +166,7 @@ void resolve_directories(const BookkeeperResource& resource, BookieModel& model)
 // HTTP server must replace the readiness probe, and gets a TCP liveness probe.
 void harden_bookie_probes(const Probes& probes, WorkloadModel& workload) {
   constexpr std::string_view kRunningPath = "/api/v1/bookie/is_ready";
-  const bool uses_tcp = hardened::replaces_probe(workload, names::kBookieContainer, "readinessProbe");
+  const bool uses_tcp = hardened::replaces_probe(workload, Component::bookie, "readinessProbe");
   if (uses_tcp) {
     workload.liveness.tcp_port = std::string(kPortName);
   } else {
@@ -216,8 +213,12 @@ void keep_root_user(const BookkeeperClusterSpec& spec, const Platform& platform,
     return;
   const auto forbids_root = [](const Value& owner) { return at(owner, {"securityContext", "runAsNonRoot"}) == Value(true); };
   const Value& pod = at(workload.pod_patch, "spec");
-  if (forbids_root(pod) || std::ranges::any_of(items(at(pod, "containers")), forbids_root)) return;
-  workload.pass_through.pod_security_context.set("runAsUser", Value(0));
+  if (forbids_root(pod) || forbids_root(server_patch(workload.pod_patch, Component::bookie))) return;
+  // A sidecar that forbids root must not inherit that user from the pod.
+  const auto needs_image_user = [&](const Value& one) { return forbids_root(one) && at(one, {"securityContext", "runAsUser"}).is_null(); };
+  const bool is_inherited = std::ranges::none_of(items(at(pod, "containers")), needs_image_user);
+  PodPassThrough& own = workload.pass_through;
+  (is_inherited ? own.pod_security_context : own.container_security_context).set("runAsUser", Value(0));
 }
 
 void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platform, WorkloadModel& workload) {
@@ -252,9 +253,9 @@ void harden_bookie_pod(const BookkeeperResource& resource, const Platform& platf
 
 }  // namespace
 
-std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, const BookkeeperLinks& links, const Program& program,
-                                           const Platform& platform) {
+std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, const BookkeeperLinks& links, const Platform& platform) {
   const BookkeeperClusterSpec& spec = resource.spec;
+  const UserSettings user(resource);
   BookieModel model;
   WorkloadModel& workload = model.workload;
   workload.name = names::bookie(resource.name);
@@ -273,13 +274,13 @@ std::vector<BookieModel> harden_bookkeeper(const BookkeeperResource& resource, c
   workload.pass_through.resources = memory::resources(resources, plan, "500m", "2");
   model.headless_service = names::bookie_headless(resource.name, value_or_empty(spec.headless_svc_name_suffix));
   TextMap settings;
-  const bool separates_recovery = hardened::separates_auto_recovery(resource, program);
+  const bool separates_recovery = hardened::separates_auto_recovery(spec, user);
   if (separates_recovery) settings.set(kSeparateAutoRecovery, "true");
   TextList tls_options;
   hardened::resolve_tls(resource, links, platform, model, settings, tls_options);
   model.config = {
       names::bookie(resource.name), workload.labels.object,
-      config_data(resource, jvm, plan, ledger_variables(resource, links, program), std::move(settings), std::move(tls_options), workload)};
+      config_data(resource, user, jvm, plan, ledger_variables(resource, links), std::move(settings), std::move(tls_options), workload)};
   // A bookie reads the delay once in the cluster's life; from then on it is in ZooKeeper, where `plan` changes it.
   TextMap rolling = model.config.data;
   if (option(rolling, kRecoveryDelay)) rolling.set(kRecoveryDelay, kRecoveryDelaySeconds);

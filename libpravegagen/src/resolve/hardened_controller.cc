@@ -103,6 +103,7 @@ bool may_lack_room(const Platform& platform, const WorkloadModel& workload) {
 ControllerModel harden_controller(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
+  const UserSettings user(resource, Component::controller);
   ControllerModel model;
   WorkloadModel& workload = model.workload;
   workload.name = names::controller(resource.name);
@@ -120,14 +121,14 @@ ControllerModel harden_controller(const PravegaResource& resource, const Pravega
   const memory::Plan plan = memory::plan(memory::kController, memory::sizes_in(jvm), memory::limit_in(resources));
   keep_heap_dump(jvm, workload);
   workload.pass_through.resources = memory::resources(resources, plan, "250m", "1");
-  add_processor_count(workload, jvm);
+  add_processor_count(user, workload, jvm);
   TextMap options_of_server = properties(pravega, PropertyReader::segment_store);
-  resolve_security(resource, platform, model, options_of_server);
+  resolve_security(resource, user, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
-  mount_only_used_keys(resource, options_of_server, model.secrets);
+  mount_only_used_keys(resource, user, options_of_server, model.secrets);
   follow_password_file(model.secrets);
   add_pravega_metrics(pravega.metrics, "controller.", options_of_server);
-  add_controller_settings(jvm, workload, options_of_server);
+  add_controller_settings(user, options_of_server);
   model.config = {workload.name, workload.labels.object, controller_data(resource, plan, jvm, options_of_server)};
   TextMap read_at_startup = model.config.data;
   if (model.users) read_at_startup.merge(model.users->config.data);

@@ -65,8 +65,10 @@ void resolve_external_access(const PravegaResource& resource, SegmentStoreModel&
 }
 
 // Certificates and authentication: properties, mounts, and the secrets that reach the JVM through an argument file.
-void resolve_security(const PravegaResource& resource, const Platform& platform, ControllerModel& model, TextMap& properties);
-void resolve_security(const PravegaResource& resource, const Platform& platform, SegmentStoreModel& model, TextMap& properties);
+void resolve_security(const PravegaResource& resource, const UserSettings& user, const Platform& platform, ControllerModel& model,
+                      TextMap& properties);
+void resolve_security(const PravegaResource& resource, const UserSettings& user, const Platform& platform, SegmentStoreModel& model,
+                      TextMap& properties);
 
 // What cert-manager is asked for; nothing without an issuer. The Services must be decided.
 void resolve_certificate(const PravegaResource& resource, const Platform& platform, ControllerModel& model);

@@ -82,34 +82,33 @@ SecretProperty signing_key(std::string_view property, const std::string& secret,
   return {std::string(property), secret, std::string(kSigningKey), "", {std::string(lines), std::string(kSigningKey)}};
 }
 
+// The JVM reads the argument file with the values of Secrets after JAVA_TOOL_OPTIONS, and before all other options.
+bool overrides_secret(const UserSettings& user, std::string_view key) {
+  const UserSettings::Setting* own = user.property(key);
+  return own != nullptr && own->origin.key != "JAVA_TOOL_OPTIONS";
+}
+
 // Offers the credentials for connections to a controller. Segment stores need them to scale streams, and controllers to write watermarks.
-void offer_client(const PravegaClusterSpec& spec, const TextMap& properties, const std::optional<TextList>& jvm_options,
-                  const WorkloadModel& workload, std::vector<SecretProperty>& secrets) {
+void offer_client(const PravegaClusterSpec& spec, const UserSettings& settings, std::vector<SecretProperty>& secrets) {
   if (const PravegaUser* user = server_user(spec)) {
     SecretProperty token{std::string(kClientToken), value_or_empty(user->password_secret), value_or_empty(user->password_key)};
     token.user = value_or_empty(user->name);
-    if (!option(properties, kClientMethod)) offer(secrets, {std::string(kClientMethod), "", "", "Basic"});
+    if (!overrides_secret(settings, kClientMethod)) offer(secrets, {std::string(kClientMethod), "", "", "Basic"});
     offer(secrets, std::move(token));
     return;
   }
   const std::string& secret = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
   const bool has_plugin = has_segment_store_plugins(value_or_empty(spec.pravega));
   // Pravega ignores these variables if the method is also set as a system property.
-  const auto is_method = [](const Value& variable) { return variable.text_at("name") == "pravega_client_auth_method"; };
-  if (secret.empty() || (has_plugin && std::ranges::any_of(items(workload.pass_through.extra_env), is_method))) return;
-  const std::string jvm = join(value_or_empty(jvm_options), " ");
-  const auto is_jvm_option = [&](std::string_view key, std::string_view value) {
-    return jvm.find(concat({"-D", key, "=", value})) != std::string::npos;
-  };
+  if (secret.empty() || (has_plugin && settings.variable("pravega_client_auth_method") != nullptr)) return;
   const auto from_secret = [&](std::string_view key, int field, bool is_optional) {
-    if (option(properties, key)) return;
+    if (overrides_secret(settings, key)) return;
     offer(
         secrets,
         {std::string(key), secret, std::string(key), "", {std::string(kSegmentStoreLines), std::string(kClientLine), field}, is_optional});
   };
-  const bool is_dynamic =
-      has_plugin || equal_ignoring_case(option(properties, kClientDynamic).value_or(""), "true") || is_jvm_option(kClientDynamic, "true");
-  from_secret(kClientMethod, 1, is_dynamic && is_jvm_option(kClientMethod, ""));
+  const bool is_dynamic = has_plugin || equal_ignoring_case(settings.text(kClientDynamic), "true");
+  from_secret(kClientMethod, 1, false);
   from_secret(kClientToken, 2, is_dynamic);
   // Without a plugin, this setting would leave a server with no credentials at all.
   if (has_plugin) from_secret(kClientDynamic, 3, true);
@@ -148,7 +147,7 @@ void add_segment_store_tls(const PravegaClusterSpec& spec, TextMap& properties) 
   }
   if (!segment_store_has_tls(spec) && !controller_has_tls(spec)) return;
   offer(properties, "autoScale.controller.connect.security.tls.enable", "true");
-  offer(properties, "autoScale.controller.connect.security.tls.truststore.location", tls_file(kAuthority));
+  offer(properties, kTrustStoreOption, std::string(kDefaultTrustStore));
 }
 
 void append(std::vector<SecretProperty>& to, std::vector<SecretProperty> from) {
@@ -177,7 +176,8 @@ void add_secret_properties(std::vector<SecretProperty> properties, WorkloadModel
   model.script = scripts::write_argument_file(model.properties, model.file);
 }
 
-void resolve_security(const PravegaResource& resource, const Platform& platform, ControllerModel& model, TextMap& properties) {
+void resolve_security(const PravegaResource& resource, const UserSettings& user, const Platform& platform, ControllerModel& model,
+                      TextMap& properties) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaAuthentication& authentication = value_or_empty(spec.authentication);
   std::vector<SecretProperty> secrets = take_inline_secrets(resource, PropertyReader::controller, properties);
@@ -195,14 +195,15 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
       offer(properties, "controller.security.pwdAuthHandler.accountsDb.location", std::move(file));
     const std::string& token = value_or_empty(authentication.controller_token_secret);
     if (!token.empty()) offer(secrets, signing_key("controller.security.auth.delegationToken.signingKey.basis", token, kControllerLines));
-    offer_client(spec, properties, value_or_empty(spec.pravega).controller_jvm_options, model.workload, secrets);
+    offer_client(spec, user, secrets);
     follow_server_login(resource, secrets, model.secrets);
   }
   offer_influx(spec, "controller.", secrets);
   add_secret_properties(std::move(secrets), model.workload);
 }
 
-void resolve_security(const PravegaResource& resource, const Platform& platform, SegmentStoreModel& model, TextMap& properties) {
+void resolve_security(const PravegaResource& resource, const UserSettings& user, const Platform& platform, SegmentStoreModel& model,
+                      TextMap& properties) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaStaticTls& tls = tls_of(spec);
   std::vector<SecretProperty> secrets = take_inline_secrets(resource, PropertyReader::segment_store, properties);
@@ -219,7 +220,7 @@ void resolve_security(const PravegaResource& resource, const Platform& platform,
     offer(properties, "autoScale.controller.connect.security.auth.enable", "true");
     const std::string& token = value_or_empty(value_or_empty(spec.authentication).segment_store_token_secret);
     if (!token.empty()) offer(secrets, signing_key("autoScale.security.auth.token.signingKey.basis", token, kSegmentStoreLines));
-    offer_client(spec, properties, value_or_empty(spec.pravega).segment_store_jvm_options, model.workload, secrets);
+    offer_client(spec, user, secrets);
     follow_server_login(resource, secrets, model.secrets_before_storage);
   }
   offer_influx(spec, "", secrets);

@@ -98,17 +98,14 @@ void harden_segment_store_pod(const PravegaResource& resource, const Platform& p
   const Probes& probes = value_or_empty(pravega.segment_store_probes);
   resolve_health_probes({kSegmentStoreRestPort, "", segment_store_has_tls(resource.spec)}, probes, workload);
   // A drain ignores minReadySeconds, so the readiness probe waits instead, unless the user has timed it.
-  const auto patches = [&](std::string_view probe) {
-    return std::ranges::any_of(items(at(workload.pod_patch, {"spec", "containers"})),
-                               [&](const Value& container) { return container.find(probe) != nullptr; });
-  };
-  if (probes.readiness_probe || patches("readinessProbe")) {
+  const Value& patch = server_patch(workload.pod_patch, Component::segment_store);
+  if (probes.readiness_probe || patch.find("readinessProbe") != nullptr) {
     workload.min_ready_seconds = kSegmentStoreRejoinSeconds;
   } else {
     workload.readiness.success_threshold = 1 + (kSegmentStoreRejoinSeconds / *workload.readiness.period_seconds);
   }
   // The writers of a frozen segment store wait until it is killed. Its containers have moved after 30 seconds.
-  if (!probes.liveness_probe && !patches("livenessProbe")) {
+  if (!probes.liveness_probe && patch.find("livenessProbe") == nullptr) {
     workload.liveness.period_seconds = 5;
     workload.liveness.failure_threshold = 6;
   }
@@ -153,6 +150,7 @@ void mount_topology(const PravegaResource& resource, const BookkeeperResource& b
 SegmentStoreModel harden_segment_store(const PravegaResource& resource, const PravegaLinks& links, const Platform& platform) {
   const PravegaClusterSpec& spec = resource.spec;
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
+  const UserSettings user(resource, Component::segment_store);
   SegmentStoreModel model;
   model.port = segment_store_port(value_or_empty(pravega.options)).value_or(0);
   WorkloadModel& workload = model.workload;
@@ -171,17 +169,13 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   const memory::Plan plan = memory::plan(memory::kSegmentStore, memory::sizes_in(jvm), memory::limit_in(resources));
   keep_heap_dump(jvm, workload);
   workload.pass_through.resources = memory::resources(resources, plan, "1", "2");
-  add_processor_count(workload, jvm);
+  add_processor_count(user, workload, jvm);
   TextMap options_of_server = properties(pravega, PropertyReader::controller);
-  for (const auto& [name, value] : value_or_empty(value_or_empty(value_or_empty(pravega.longterm_storage).custom).options)) {
-    // The JVM would take the later one in the alphabet of two.
-    const auto other = option(options_of_server, name);
-    if (!other || value > *other) options_of_server.set(name, value);
-  }
-  add_segment_store_settings(pravega, links, workload, plan, options_of_server);
-  resolve_security(resource, platform, model, options_of_server);
+  add_custom_storage_options(value_or_empty(pravega.longterm_storage), options_of_server);
+  add_segment_store_settings(user, links, plan, options_of_server);
+  resolve_security(resource, user, platform, model, options_of_server);
   resolve_storage_tls(links, platform, model, options_of_server);
-  mount_only_used_keys(resource, options_of_server, model.secrets_before_storage);
+  mount_only_used_keys(resource, user, options_of_server, model.secrets_before_storage);
   resolve_object_store(resource, model, options_of_server);
   add_pravega_metrics(pravega.metrics, "", options_of_server);
   if (links.bookkeeper != nullptr && is_rack_aware(*links.bookkeeper)) {

@@ -199,7 +199,7 @@ void resolve_long_term_storage(const PravegaResource& resource, const Platform& 
     resolve_hdfs(*storage.hdfs, model);
     name_user(resource, platform, model);
   } else if (storage.s3 || storage.azure || storage.gcp) {
-    model.config.data.set("TIER2_STORAGE", storage.s3 ? "S3" : storage.azure ? "AZURE" : "GCP");
+    model.config.data.set("TIER2_STORAGE", std::string(storage_type(storage)));
   } else if (storage.custom) {
     TextMap variables = value_or_empty(storage.custom->env);
     take_secret_variables(resource, variables, model.workload);

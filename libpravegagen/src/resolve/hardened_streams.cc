@@ -3,7 +3,6 @@
 #include <string>
 #include <utility>
 
-#include "catalog/jvm_options.h"
 #include "model/scripts.h"
 #include "model/shell_template.h"
 #include "model/stream_entries.h"
@@ -17,6 +16,8 @@ namespace pvg::hardened {
 namespace {
 
 constexpr std::string_view kClientPropertyPrefix = "pravega.client.auth.";
+constexpr std::string_view kClientVariablePrefix = "pravega_client_auth_";
+constexpr std::string_view kSecretReference = "Secret/";  // It starts a reference of the form Secret/NAME[KEY].
 
 constexpr std::string_view kApplyStreamsScript =
 #include "shell/streams-apply.sh.inc"
@@ -29,64 +30,48 @@ constexpr std::string_view kStreamsJar =
     ;
 
 // Returns the client's properties in the order of the segment stores' JVM, where a later value takes precedence.
-std::vector<SecretProperty> client_properties(const PravegaSpec& pravega, const WorkloadModel& stores) {
+std::vector<SecretProperty> client_properties(const UserSettings& user, const WorkloadModel& stores) {
   std::vector<SecretProperty> out;
   bool is_for_client = false;
   for (const SecretProperty& one : value_or_empty(stores.secret_properties).properties) {
     if (!one.property.empty()) is_for_client = one.property.starts_with(kClientPropertyPrefix);
     if (is_for_client) out.push_back(one);
   }
-  const auto add_plain = [&](std::string_view key, std::string_view value) {
-    if (key.starts_with(kClientPropertyPrefix) && !is_inline_secret(key, value))
-      out.push_back({std::string(key), "", "", std::string(value)});
-  };
-  for (const std::string& option : single_jvm_options(value_or_empty(pravega.segment_store_jvm_options))) {
-    const std::size_t equals = option.find('=');
-    if (option.starts_with("-D") && equals != std::string::npos) add_plain(option.substr(2, equals - 2), option.substr(equals + 1));
+  for (const UserSettings::Setting& setting : user.properties) {
+    if (!setting.name.starts_with(kClientPropertyPrefix)) continue;
+    // Only JAVA_TOOL_OPTIONS comes before the values from Secrets.
+    const auto place = setting.origin.key == "JAVA_TOOL_OPTIONS" ? out.begin() : out.end();
+    const std::string& source = setting.reference;
+    const std::size_t key = source.find('[');
+    if (setting.known && !is_inline_secret(setting.name, setting.value)) {
+      out.insert(place, {setting.name, "", "", setting.value});
+    } else if (source.starts_with(kSecretReference) && source.ends_with(']')) {
+      const std::size_t name = kSecretReference.size();
+      out.insert(place, {setting.name, source.substr(name, key - name), source.substr(key + 1, source.size() - key - 2)});
+    }
   }
-  for (const auto& [key, value] : value_or_empty(pravega.options)) add_plain(key, value);
   return out;
 }
 
-// The Secret with the CA usually has a private key too, so the Job mounts only the one file.
-void add_trust_store(const PravegaSpec& pravega, const SegmentStoreModel& stores, StreamsModel& job) {
-  const std::string_view path =
-      named(value_or_empty(pravega.options), "autoScale.controller.connect.security.tls.truststore.location", "autoScale.tlsCertFile")
-          .value.value_or("/etc/secret-volume/ca-cert");
-  const std::string_view directory = path.substr(0, path.rfind('/'));
-  const auto mount = std::ranges::find(stores.secrets_before_storage, directory, &SecretMount::mount_path);
-  if (mount == stores.secrets_before_storage.end()) return;
-  const std::string name(path.substr(directory.size() + 1));
-  const auto renamed = std::ranges::find(mount->files, name, &SecretFile::path);
-  job.secrets.push_back({"ca", mount->secret, "/etc/pravega-ca", {{renamed == mount->files.end() ? name : renamed->key, "ca.crt"}}});
-  job.workload.env.push_back({"TRUST_STORE", "/etc/pravega-ca/ca.crt"});
-}
-
-// Returns the variables and mounts that the user's pod template gives to the segment store's container.
-const Value& patched_server(const WorkloadModel& stores, std::string_view list) {
-  const Value::List& containers = items(at(stores.pod_patch, {"spec", "containers"}));
-  const auto server = std::ranges::find_if(containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
-  static const Value kNone;
-  return server == containers.end() ? kNone : at(*server, list);
-}
-
 // Pravega's client reads only the variables with this prefix, but a plugin can read any.
-Value client_variables(const WorkloadModel& stores, bool has_plugins) {
+Value client_variables(const PravegaResource& resource, const UserSettings& user, bool has_plugins) {
   Value::List out;
-  for (const Value* list : {&stores.pass_through.extra_env, &patched_server(stores, "env")}) {
-    for (const Value& variable : items(*list)) {
-      const std::string_view name = variable.text_at("name");
-      const bool is_for_server = name.find("JAVA_") != std::string_view::npos || variable.find("$patch") != nullptr;
-      if (!name.starts_with("pravega_client_auth_") && (!has_plugins || is_for_server)) continue;
-      erase_if(out, [&](const Value& earlier) { return earlier.text_at("name") == name; });
-      out.push_back(variable);
-    }
+  for (const auto& [name, value] : resource.variables) {
+    const bool is_used = name.starts_with(kClientVariablePrefix) && user.variable(name)->origin.kind == effective::Origin::Kind::config_map;
+    if (is_used) out.push_back(Value::map({{"name", name}, {"value", value}}));
   }
-  return {std::move(out)};
+  for (const Value& variable : items(at(user.server_container(), "env"))) {
+    const std::string_view name = variable.text_at("name");
+    const bool is_for_server = name.find("JAVA_") != std::string_view::npos || name == "PRAVEGA_SEGMENTSTORE_OPTS";
+    if (!name.starts_with(kClientVariablePrefix) && (!has_plugins || is_for_server)) continue;
+    erase_if(out, [&](const Value& earlier) { return earlier.text_at("name") == name; });
+    out.push_back(variable);
+  }
+  return pass_through(Value(std::move(out)), "[]EnvVar");
 }
 
 // A plugin finds its credentials in the volumes that the user mounts, and they can be bound to the ServiceAccount.
-void add_plugin_sources(const PravegaSpec& pravega, const SegmentStoreModel& stores, StreamsModel& job) {
+void add_plugin_sources(const PravegaSpec& pravega, const UserSettings& user, const SegmentStoreModel& stores, StreamsModel& job) {
   job.plugins = stores.plugins;
   job.template_of = Component::segment_store;
   const std::string_view secret = trim(value_or_empty(value_or_empty(pravega.segment_store_secret).secret));
@@ -98,18 +83,16 @@ void add_plugin_sources(const PravegaSpec& pravega, const SegmentStoreModel& sto
   }
   Value::List volumes;
   Value::List mounts;
-  for (const Value* list : {&stores.workload.pass_through.extra_volumes, &at(stores.workload.pod_patch, {"spec", "volumes"})}) {
-    for (const Value& volume : items(*list)) {
-      if (volume.find("secret") == nullptr && volume.find("configMap") == nullptr && volume.find("projected") == nullptr) continue;
-      const std::size_t known = mounts.size();
-      for (const Value& mount : items(patched_server(stores.workload, "volumeMounts"))) {
-        if (mount.text_at("name") == volume.text_at("name")) mounts.push_back(mount);
-      }
-      if (mounts.size() > known) volumes.push_back(volume);
+  for (const Value& volume : items(at(user.pod_spec(), "volumes"))) {
+    if (volume.find("secret") == nullptr && volume.find("configMap") == nullptr && volume.find("projected") == nullptr) continue;
+    const std::size_t known = mounts.size();
+    for (const Value& mount : items(at(user.server_container(), "volumeMounts"))) {
+      if (mount.text_at("name") == volume.text_at("name")) mounts.push_back(mount);
     }
+    if (mounts.size() > known) volumes.push_back(volume);
   }
-  job.workload.pass_through.extra_volumes = std::move(volumes);
-  job.workload.pass_through.extra_mounts = std::move(mounts);
+  job.workload.pass_through.extra_volumes = pass_through(Value(std::move(volumes)), "[]Volume");
+  job.workload.pass_through.extra_mounts = pass_through(Value(std::move(mounts)), "[]VolumeMount");
 }
 
 StreamsModel::Lifetime lifetime_for(Tool tool) {
@@ -125,6 +108,7 @@ std::optional<StreamsModel> resolve_streams(const PravegaResource& resource, con
   if (job.entries.empty()) return std::nullopt;
   const PravegaSpec& pravega = pravega_of(resource);
   const SegmentStoreModel& stores = servers.segment_store;
+  const UserSettings user(resource, Component::segment_store);
   const bool has_tls = controller_has_tls(resource.spec);
   job.cluster = resource.name;
   job.lifetime = lifetime_for(platform.tool);
@@ -140,11 +124,12 @@ std::optional<StreamsModel> resolve_streams(const PravegaResource& resource, con
   // The controllers' NetworkPolicy admits the pods with this label.
   workload.labels.object = instance_labels(App::pravega, names::kStreamCheckJob, resource.name, platform);
   workload.pass_through.resources = resources({"50m", "1", "512Mi"});
-  workload.pass_through.extra_env = client_variables(stores.workload, stores.plugins.has_value());
+  workload.pass_through.extra_env = client_variables(resource, user, stores.plugins.has_value());
   workload.env = {{"CONTROLLER_URL", controller_url(resource)}, {"JAR", std::string(kStreamsJar)}};
-  if (has_tls) add_trust_store(pravega, stores, job);
-  if (stores.plugins) add_plugin_sources(pravega, stores, job);
-  add_secret_properties(client_properties(pravega, stores.workload), workload);
+  const UserSettings::Setting* trust_store = user.overriding(kTrustStoreOption, kDefaultTrustStore);
+  if (has_tls) job.trust_store = trust_store != nullptr ? trust_store->value : kDefaultTrustStore;
+  if (stores.plugins) add_plugin_sources(pravega, user, stores, job);
+  add_secret_properties(client_properties(user, stores.workload), workload);
 
   const std::string class_path = "/tmp/streams.jar:/opt/pravega/lib/*" + (job.plugins ? ":" + job.plugins->mount_path + "/*" : "");
   job.script = shell_script(kApplyStreamsScript, {{"__CLASS_PATH__", scripts::quoted(class_path)}});

@@ -11,7 +11,6 @@
 #include "resources/bookkeeper_image.h"
 #include "resources/object_names.h"
 #include "resources/zookeeper_image.h"
-#include "value/json_writer.h"
 
 namespace pvg::hardened {
 
@@ -81,14 +80,6 @@ const ZookeeperTls* tls_of(const ZookeeperResource* zookeeper) {
   return zookeeper != nullptr && zookeeper->spec.tls ? &*zookeeper->spec.tls : nullptr;
 }
 
-// Whether the user sets the property in zoo.cfg, or as a JVM option in a variable.
-bool sets_zookeeper_property(const ZookeeperClusterSpec& spec, const std::string& key) {
-  const std::string variables =
-      compact_json(Value::list({value_or_empty(value_or_empty(spec.pod).env), value_or_empty(spec.pod_template)}));
-  return value_or_empty(value_or_empty(spec.config).additional_config).contains(key) ||
-         variables.find("-Dzookeeper." + key + "=") != std::string::npos;
-}
-
 // Properties of a Pravega server as a client of its ensemble.
 void trust_ensemble(const PravegaLinks& links, const Platform& platform, const std::string& prefix, std::vector<SecretMount>& secrets,
                     TextMap& properties) {
@@ -155,9 +146,12 @@ void resolve_tls(const ZookeeperResource& resource, const Platform& platform, Zo
                                 {{stores.key_store, std::string(kKeyStore)}, {stores.trust_store, std::string(kTrustStore)}},
                                 std::move(password_files)));
   std::vector<SecretProperty> passwords;
+  const UserSettings user(resource);
+  const TextMap& zoo_cfg = value_or_empty(value_or_empty(resource.spec.config).additional_config);
   for (const std::string_view store : {"ssl.keyStore", "ssl.trustStore", "ssl.quorum.keyStore", "ssl.quorum.trustStore"}) {
     const std::string key = std::string(store) + ".password";
-    if (reads_files && !sets_zookeeper_property(resource.spec, key)) {  // The file would override the user's password.
+    const bool has_own_password = zoo_cfg.contains(key) || user.property(key) != nullptr;
+    if (reads_files && !has_own_password) {  // The file would override the user's password.
       passwords.push_back({"zookeeper." + key + "Path", "", "", file(kZookeeperPath, kPassword)});
     } else {
       passwords.push_back({"zookeeper." + key, stores.password_secret, stores.password_key});

@@ -226,7 +226,7 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
   model.workload.pod_annotations = value_or_empty(value_or_empty(resource.spec.pod).annotations);
   model.workload.pod_annotations.set(kChecksumAnnotation, checksum({&rolling}));
   TextList jvm_options = {""};  // The empty item makes the joined text start with a space.
-  hardened::add_processor_count(model.workload, jvm_options);
+  hardened::add_processor_count(UserSettings(resource), model.workload, jvm_options);
   if (!is_official_zookeeper(resource.spec) && may_use_logback(value_or_empty(resource.spec.image))) {
     // Some start scripts copy these two files and fail without them. Others do not put them on the class path.
     model.config.data.set("logback.xml", zookeeper_logback(kLogLevel));
@@ -308,7 +308,7 @@ ZookeeperModel harden_zookeeper(const ZookeeperResource& resource, const Platfor
   hardened::resolve_tls(resource, platform, model);
   hardened::finish_probes(workload);
   // The user may have replaced the liveness probe because its command does not work in their image.
-  if (hardened::replaces_probe(workload, names::kZookeeperContainer, "livenessProbe")) workload.startup.reset();
+  if (hardened::replaces_probe(workload, Component::zookeeper, "livenessProbe")) workload.startup.reset();
   restart_members_on_renewal(spec, model);
   model.size_job = size_job(resource, model, ports.client, platform);
   return model;

@@ -72,7 +72,7 @@ Model resolve_hardened(const Selection& selected, const Program& program, const 
     model.zookeeper.push_back(harden_zookeeper(resource, platform));
   }
   for (std::size_t i = 0; i < selected.bookkeeper.size(); ++i) {
-    for (BookieModel& set : harden_bookkeeper(program.bookkeeper[i], links.bookkeeper[i], program, platform)) {
+    for (BookieModel& set : harden_bookkeeper(program.bookkeeper[i], links.bookkeeper[i], platform)) {
       annotate_account(program.bookkeeper[i].spec.service_account_annotations, set.workload);
       model.bookkeeper.push_back(std::move(set));
     }

@@ -5,10 +5,12 @@
 
 #include "model/model.h"
 #include "resources/resource.h"
+#include "settings/user_settings.h"
 
 namespace pvg::hardened {
 
 // A mount without a list of keys gets the files that the server's properties name in its directory.
-void mount_only_used_keys(const PravegaResource& resource, const TextMap& properties, std::vector<SecretMount>& mounts);
+void mount_only_used_keys(const PravegaResource& resource, const UserSettings& user, const TextMap& properties,
+                          std::vector<SecretMount>& mounts);
 
 }  // namespace pvg::hardened

@@ -26,6 +26,7 @@ struct Resource {
   TextMap annotations;
   bool live = false;  // carries an operator's finalizer or status: it runs somewhere
   Spec spec;
+  TextMap variables = {};              // The data of the ConfigMap in envVars or segmentStoreEnvVars, if the input contains it.
   const Document* document = nullptr;  // never null once decoded
 };
 

@@ -23,9 +23,21 @@ std::int64_t number_in(const TextMap& options, std::string_view key, std::int64_
   return number;
 }
 
-Named named(const TextMap& options, std::string_view today, std::string_view former) {
-  if (const auto value = option(options, former)) return {former, value};
-  return {today, option(options, today)};
+std::string_view storage_type(const LongTermStorage& storage) {
+  if (storage.filesystem) return "FILESYSTEM";
+  if (storage.ecs) return "EXTENDEDS3";
+  if (storage.hdfs) return "HDFS";
+  if (storage.s3) return "S3";
+  if (storage.azure) return "AZURE";
+  if (storage.gcp) return "GCP";
+  return storage.custom ? "" : "FILESYSTEM";
+}
+
+void add_custom_storage_options(const LongTermStorage& storage, TextMap& options) {
+  for (const auto& [name, value] : value_or_empty(value_or_empty(storage.custom).options)) {
+    const auto other = option(options, name);
+    if (!other || value > *other) options.set(name, value);
+  }
 }
 
 bool is_inline_secret(std::string_view name, std::string_view value) {
@@ -33,10 +45,6 @@ bool is_inline_secret(std::string_view name, std::string_view value) {
 }
 
 bool is_true(std::optional<std::string_view> value) { return value && property_switch(Product::pravega, *value).value_or(false); }
-
-Named ledger_path_option(const PravegaSpec& pravega) {
-  return named(value_or_empty(pravega.options), "bookkeeper.ledger.path", "bookkeeper.bkLedgerPath");
-}
 
 TextMap ledger_path_variables(std::string_view path) {
   const std::vector<std::string_view> parts = split(path, '/');
@@ -52,13 +60,6 @@ TextMap ledger_path_variables(std::string_view path) {
 
 bool is_on_one_node(const PravegaSpec& pravega, std::optional<std::int32_t> nodes, bool has_autoscaler) {
   return nodes == 1 || (!has_autoscaler && pravega.segment_store_replicas == 1);
-}
-
-std::int64_t segment_containers(const PravegaSpec& pravega) {
-  constexpr std::int64_t kDefault = 4;
-  const TextMap& options = value_or_empty(pravega.options);
-  const Named found = named(options, "pravegaservice.container.count", "pravegaservice.containerCount");
-  return number_in(options, found.name, kDefault);
 }
 
 bool shares_metallb_address(const PravegaSpec& pravega) {

@@ -126,12 +126,13 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
     check_bucket(storage.s3->bucket, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::bucket>, context);
     check_prefix(storage.s3->prefix, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::prefix>, context);
     check_endpoint(storage.s3->endpoint, &pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>, context);
+    const UserSettings user(resource, Component::segment_store);
     const auto problem = virtual_host_problem(value_or_empty(storage.s3->endpoint), value_or_empty(storage.s3->bucket));
-    if (problem && !option(options_of(resource), kS3EndpointProperty)) {
+    if (problem && user.overriding(kS3EndpointProperty, value_or_empty(storage.s3->endpoint)) == nullptr) {
       context.warning(Code::bad_address, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3, &S3Storage::endpoint>(),
                       problem->message, problem->hint);
     }
-    const bool has_keys = option(options_of(resource), "s3.connect.config.access.key").has_value();
+    const bool has_keys = user.property("s3.connect.config.access.key") != nullptr;
     if (!is_set(storage.s3->credentials_secret) && !is_set(storage.s3->role) && !has_keys) {
       context.error(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::s3>(),
                     "S3 storage requires credentials, but none are set",
@@ -148,7 +149,8 @@ void storage_places(const PravegaResource& resource, DecodeContext& context) {
                    context);
   }
   if (storage.ecs) check_ecs(*storage.ecs, context);
-  if (storage.hdfs && !is_set(storage.hdfs->uri) && !named(options_of(resource), "hdfs.connect.uri", "hdfs.hdfsUrl").value) {
+  if (storage.hdfs && !is_set(storage.hdfs->uri) &&
+      UserSettings(resource, Component::segment_store).property("hdfs.connect.uri") == nullptr) {
     context.warning(Code::missing_field, pravega_path<&PravegaSpec::longterm_storage, &Storage::hdfs>(),
                     "no HDFS URI is set, so each segment store would try to connect to HDFS on localhost",
                     "set hdfs.uri to the address of the NameNode, such as hdfs://HOST:8020");

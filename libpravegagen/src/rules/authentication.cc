@@ -159,15 +159,14 @@ void known_signing_key(const PravegaResource& resource, DecodeContext& context) 
 void authentication(const PravegaResource& resource, DecodeContext& context) {
   const PravegaAuthentication& given = value_or_empty(resource.spec.authentication);
   if (!value_or_empty(given.enabled)) return;
-  const TextMap& options = value_or_empty(pravega_of(resource).options);
-  const auto needs = [&](const std::optional<std::string>& secret, std::string_view option_name, FieldPath path) {
-    if (is_set(secret) || option(options, option_name)) return;
+  const auto needs = [&](const std::optional<std::string>& secret, Component server, std::string_view key, FieldPath path) {
+    if (is_set(secret) || UserSettings(resource, server).property(key) != nullptr) return;
     context.error(Code::missing_setting, std::move(path), "authentication is enabled, so a Secret with the token signing key is required",
                   "set this field to the name of a Secret that has the key delegationToken.signingKey.basis");
   };
-  needs(given.controller_token_secret, "controller.security.auth.delegationToken.signingKey.basis",
+  needs(given.controller_token_secret, Component::controller, "controller.security.auth.delegationToken.signingKey.basis",
         field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::controller_token_secret>());
-  needs(given.segment_store_token_secret, "autoScale.security.auth.token.signingKey.basis",
+  needs(given.segment_store_token_secret, Component::segment_store, "autoScale.security.auth.token.signingKey.basis",
         field_path<&PravegaClusterSpec::authentication, &PravegaAuthentication::segment_store_token_secret>());
 }
 

@@ -7,6 +7,12 @@
 #define PVG_TEXT(owner, field) "has(" owner ") && has(" owner "." field ") && " owner "." field " != ''"
 #define PVG_OPTIONS "has(self.pravega) && has(self.pravega.options)"
 #define PVG_OPTION(key) PVG_OPTIONS " && '" key "' in self.pravega.options"
+// CEL cannot read JVM options or variables, so a rule that needs a property passes if the resource has any of them.
+#define PVG_CONTROLLER_ROUTES \
+  "has(self.pravega) && (has(self.pravega.controllerjvmOptions) || has(self.pravega.controllerEnvVars) || " \
+  "has(self.pravega.controllerPodTemplate))"
+#define PVG_STORE_VARIABLES(pravega) \
+  "(has(" pravega ".segmentStoreContainerEnv) || has(" pravega ".segmentStoreEnvVars) || has(" pravega ".segmentStorePodTemplate))"
 #define PVG_AUTHENTICATION "has(self.authentication) && has(self.authentication.enabled) && self.authentication.enabled"
 #define PVG_EXTERNAL "has(self.externalAccess) && has(self.externalAccess.enabled) && self.externalAccess.enabled"
 // The type of a component's external Services: its own, else that of all, else the default.
@@ -36,7 +42,8 @@ constexpr std::array kSupportedBookieRules = {
     CelRule{"",
             "!has(self.image) || !has(self.image.imageSpec) || !has(self.image.imageSpec.repository) || "
             "!self.image.imageSpec.repository.endsWith('apache/bookkeeper') || !has(self.version) || "
-            "!(self.version in ['4.17.0', '4.17.1']) || (has(self.options) && 'ledgerStorageClass' in self.options)",
+            "!(self.version in ['4.17.0', '4.17.1']) || (has(self.options) && 'ledgerStorageClass' in self.options) || "
+            "has(self.envVars) || has(self.podTemplate)",
             "the bookies of apache/bookkeeper 4.17.0 and 4.17.1 do not start: set version to 4.17.2 or later"}};
 
 #define PVG_VERSION_BELOW(minors) "has(self.version) && self.version.matches('^v?0+\\\\.0*(" minors ")\\\\.[0-9]')"
@@ -107,18 +114,27 @@ constexpr std::array kPravegaTlsRules = {
             "tls.static.controllerSecret is set, but the option controller.security.tls.enable disables TLS: remove one of them"},
     CelRule{"", PVG_TLS_ON("segmentStoreSecret", "pravegaservice.security.tls.enable", "pravegaservice.enableTls"),
             "tls.static.segmentStoreSecret is set, but the option pravegaservice.security.tls.enable disables TLS: remove one of them"},
-    CelRule{"",
-            "!(has(self.tls) && has(self.tls.static) && " PVG_TEXT("self.tls.static", "controllerSecret") ") || " PVG_TEXT(
-                "self.tls.static", "segmentStoreSecret") " || " PVG_OPTION("controller.segmentstore.connect.channel.tls"),
-            "clients that use TLS for the controllers also use it for the segment stores: also set tls.static.segmentStoreSecret"},
+    CelRule{
+        "",
+        "!(has(self.tls) && has(self.tls.static) && " PVG_TEXT("self.tls.static", "controllerSecret") ") || " PVG_TEXT(
+            "self.tls.static",
+            "segmentStoreSecret") " || " PVG_OPTION("controller.segmentstore.connect.channel.tls") " || " PVG_OPTION("controller.auth."
+                                                                                                                     "segmentStoreTlsEnable"
+                                                                                                                     "d") " ||"
+                                                                                                                          " " PVG_CONTROLLER_ROUTES,
+        "clients that use TLS for the controllers also use it for the segment stores: also set tls.static.segmentStoreSecret"},
 };
 
 #define PVG_SIGNING_KEY(secret, option) "!(" PVG_AUTHENTICATION ") || " PVG_TEXT("self.authentication", secret) " || " PVG_OPTION(option)
 
 constexpr std::array kSigningKeyRules = {
-    CelRule{"", PVG_SIGNING_KEY("controllerTokenSecret", "controller.security.auth.delegationToken.signingKey.basis"),
+    CelRule{"",
+            PVG_SIGNING_KEY("controllerTokenSecret", "controller.security.auth.delegationToken.signingKey.basis") " || " PVG_OPTION(
+                "controller.auth.tokenSigningKey") " || " PVG_CONTROLLER_ROUTES,
             "authentication requires a Secret with the token signing key: set authentication.controllerTokenSecret"},
-    CelRule{"", PVG_SIGNING_KEY("segmentStoreTokenSecret", "autoScale.security.auth.token.signingKey.basis"),
+    CelRule{"",
+            PVG_SIGNING_KEY("segmentStoreTokenSecret", "autoScale.security.auth.token.signingKey.basis") " || " PVG_OPTION(
+                "autoScale.tokenSigningKey") " || has(self.pravega) && " PVG_STORE_VARIABLES("self.pravega"),
             "authentication requires a Secret with the token signing key: set authentication.segmentStoreTokenSecret"},
 };
 
@@ -223,7 +239,7 @@ constexpr std::array kStoragePlaceRules = {
         "pravega",
         "!has(self.longtermStorage) || !has(self.longtermStorage.s3) || (has(self.longtermStorage.s3.credentialsSecret) && "
         "self.longtermStorage.s3.credentialsSecret != '') || (has(self.longtermStorage.s3.role) && self.longtermStorage.s3.role != '') || "
-        "(has(self.options) && 's3.connect.config.access.key' in self.options)",
+        "(has(self.options) && 's3.connect.config.access.key' in self.options) || " PVG_STORE_VARIABLES("self"),
         "S3 storage requires credentials: set credentialsSecret or role"},
     CelRule{"pravega.longtermStorage.ecs", "has(self.configUri) && self.configUri != '' && has(self.bucket) && self.bucket != ''",
             "ECS storage requires both configUri and bucket"},

@@ -46,20 +46,19 @@ std::string service_type_hint(const ServiceType& written, bool allows_cluster_ip
   return set_hint_at(written.path(), "NodePort") + " (or LoadBalancer)";
 }
 
-std::optional<std::string_view> store_variable(const PravegaResource& resource, std::string_view name) {
-  for (const Value& variable : items(value_or_empty(pravega_of(resource).segment_store_container_env))) {
-    if (variable.text_at("name") == name) return variable.text_at("value");
-  }
+std::optional<std::string> store_variable(const PravegaResource& resource, std::string_view name) {
+  const UserSettings user(resource, Component::segment_store);
+  if (const UserSettings::Setting* variable = user.variable(name)) return variable->known ? variable->value : variable->reference;
   return std::nullopt;
 }
 
 // The manual's recipe for nodes without an ExternalIP appends the index of the pod to PUBLISHED_PORT.
 void check_published_ports(const PravegaResource& resource, const ExternalAccess& access, DecodeContext& context) {
-  const std::string_view port = store_variable(resource, "PUBLISHED_PORT").value_or("");
+  const std::string port = store_variable(resource, "PUBLISHED_PORT").value_or("");
   const std::size_t index = port.find("$(");
   if (index == 0 || index == std::string_view::npos) return;
   const std::int32_t first = value_or_empty(access.node_ports).segment_store.value_or(0);
-  if (std::string(port.substr(0, index)) + "0" == std::to_string(first) && pravega_of(resource).segment_store_replicas <= 10) return;
+  if (port.substr(0, index) + "0" == std::to_string(first) && pravega_of(resource).segment_store_replicas <= 10) return;
   context.warning(Code::wrong_reference, pravega_path<&PravegaSpec::segment_store_container_env>(),
                   "PUBLISHED_PORT does not match the node port of every segment store, so clients cannot reach all of them",
                   "use a nodePorts.segmentStore that ends in 0, its other digits in PUBLISHED_PORT, and at most ten segment stores");

@@ -54,8 +54,9 @@ void check_unused_authentication(const PravegaResource& resource, DecodeContext&
     check(is_set(given.segment_store_token_secret), "this Secret",
           &field_path<&Spec::authentication, &PravegaAuthentication::segment_store_token_secret>);
   }
-  if (is_true(named(options_of(resource), "controller.security.auth.enable", "controller.auth.enabled").value)) return;
   const PravegaSpec& pravega = pravega_of(resource);
+  if (!pravega.auth_implementations && !pravega.plugins) return;
+  if (UserSettings(resource, Component::controller).is_enabled("controller.security.auth.enable")) return;
   check(pravega.auth_implementations.has_value(), "this authentication plugin", &pravega_path<&PravegaSpec::auth_implementations>);
   check(!value_or_empty(value_or_empty(pravega.plugins).images).empty(), "an authentication plugin", &pravega_path<&PravegaSpec::plugins>);
 }
@@ -91,11 +92,10 @@ constexpr GeneratedProperty kBookieFieldProperties[] = {
     {"metrics.prefix", "codahaleStatsPrefix"},
 };
 
-void check_overridden_fields(std::span<const GeneratedProperty> properties, const TextMap& options, PathMaker options_path,
+void check_overridden_fields(std::span<const GeneratedProperty> properties, const UserSettings& user, PathMaker options_path,
                              DecodeContext& context) {
   for (const GeneratedProperty& property : properties) {
-    const std::optional<std::string_view> used = option(options, property.option);
-    if (!used) continue;
+    if (user.property(property.option) == nullptr) continue;
     std::vector<PathPart> parts = options_path().parts();
     parts.pop_back();
     for (const std::string_view key : split(property.field, '.')) parts.emplace_back(std::string(key));
@@ -105,8 +105,10 @@ void check_overridden_fields(std::span<const GeneratedProperty> properties, cons
     const Value& value = *found.value;
     const bool is_boolean = value.kind() == Kind::boolean;
     const std::string text = value.is_string() ? value.string() : value.kind() == Kind::integer ? std::to_string(value.integer()) : "";
-    if (is_boolean ? is_true(used) == value.boolean() : property.is_part ? used->find(text) != std::string_view::npos : used == text)
-      continue;
+    const UserSettings::Setting* own = user.overriding(property.option, text);
+    if (own == nullptr || !own->known) continue;
+    const std::string& used = own->value;
+    if (is_boolean ? is_true(used) == value.boolean() : property.is_part ? used.find(text) != std::string::npos : used == text) continue;
     if (is_boolean) {
       // Other settings and objects still follow the field.
       context.warning(Code::replaced_value, path, concat({"the option ", property.option, " contradicts this value"}),
@@ -129,7 +131,7 @@ void ignored_fields(const PravegaResource& resource, DecodeContext& context) {
   check_account_annotations(pravega.segment_store_service_account_annotations, !is_set(pravega.segment_store_service_account_name),
                             &pravega_path<&PravegaSpec::segment_store_service_account_annotations>, context);
   check_unused_authentication(resource, context);
-  check_overridden_fields(kPravegaFieldProperties, options_of(resource), &pravega_options_path, context);
+  check_overridden_fields(kPravegaFieldProperties, UserSettings(resource, Component::segment_store), &pravega_options_path, context);
   if (constexpr std::string_view kLogging = "logback.configurationFile"; option(options_of(resource), kLogging)) {
     ignored(context, pravega_options_path() / kLogging,
             "this option is replaced with the path of the generated logging configuration, which keeps secrets out of the logs",
@@ -166,7 +168,7 @@ void ignored_fields(const BookkeeperResource& resource, DecodeContext& context) 
   check_account_annotations(spec.service_account_annotations, !is_set(spec.service_account_name),
                             &field_path<&Spec::service_account_annotations>, context);
   check_ignored_metrics(spec.metrics, &field_path<&Spec::metrics>, context);
-  check_overridden_fields(kBookieFieldProperties, value_or_empty(spec.options), &bookkeeper_options_path, context);
+  check_overridden_fields(kBookieFieldProperties, UserSettings(resource), &bookkeeper_options_path, context);
   if (is_scraped(spec.metrics) && is_set(spec.metrics->prefix)) {
     ignored(context, field_path<&Spec::metrics, &MetricsSpec::prefix>(), "this prefix has no effect with the prometheus provider");
   }

@@ -45,7 +45,8 @@ void warn_untested(const FieldPath& path, std::string_view tested, std::string_v
                   set_hint(field, value) + ", or test this version and waive the warning");
 }
 
-void check_apache_version(const BookkeeperClusterSpec& spec, DecodeContext& context) {
+void check_apache_version(const BookkeeperResource& resource, DecodeContext& context) {
+  const BookkeeperClusterSpec& spec = resource.spec;
   const std::string& version = value_or_empty(spec.version);
   const FieldPath path = field_path<&BookkeeperClusterSpec::version>();
   const std::string hint = set_hint("version", kMaintainedBookkeeper);
@@ -57,7 +58,7 @@ void check_apache_version(const BookkeeperClusterSpec& spec, DecodeContext& cont
   } else if (is_version_below(version, "4.17.2")) {
     // These releases combine ZooKeeper 3.8 with commons-cli 1.2. Existing bookies with DbLedgerStorage start without that client.
     const std::string problem = "the ZooKeeper command-line client of apache/bookkeeper 4.17.0 and 4.17.1 does not work, so the bookies ";
-    if (value_or_empty(spec.options).contains("ledgerStorageClass")) {
+    if (UserSettings(resource).property("ledgerStorageClass") != nullptr) {
       context.warning(Code::unsupported_version, path, problem + "of a new cluster do not start", hint);
     } else {
       context.error(Code::unsupported_version, path, problem + "do not start", hint);
@@ -140,7 +141,7 @@ void supported_version(const PravegaResource& resource, DecodeContext& context) 
 void supported_version(const BookkeeperResource& resource, DecodeContext& context) {
   const std::string& version = value_or_empty(resource.spec.version);
   if (is_apache_bookkeeper(resource.spec)) {
-    check_apache_version(resource.spec, context);
+    check_apache_version(resource, context);
     return;
   }
   if (version.empty() || !normalize_version(version) || !is_version_below(version, "0.10.0")) return;

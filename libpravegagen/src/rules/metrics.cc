@@ -42,7 +42,7 @@ void bookie_metrics(const BookkeeperResource& resource, DecodeContext& context) 
 void missing_provider(const BookkeeperResource& resource, DecodeContext& context) {
   const BookkeeperClusterSpec& spec = resource.spec;
   if (value_or_empty(spec.metrics).provider != "graphite" || !is_apache_bookkeeper(spec)) return;
-  if (value_or_empty(spec.options).contains("statsProviderClass")) return;
+  if (UserSettings(resource).overriding("statsProviderClass", {}) != nullptr) return;
   context.error(Code::unsupported_version, field_path<&BookkeeperClusterSpec::metrics, &MetricsSpec::provider>(), std::string(kNoCodahale),
                 "set `provider: prometheus`, or use the pravega/bookkeeper image");
 }

@@ -15,13 +15,15 @@
 #include "schema/context.h"
 #include "schema/table.h"
 #include "schema/value_text.h"
+#include "settings/user_settings.h"
 #include "value/quantity.h"
 
 namespace pvg::rules {
 
 // Where a rule applies. What the operators do to an input is of no interest to a mode that does otherwise. `admission` is operator mode
 // for what their webhooks are yet to see: neither what runs nor resources of the first API, which has none of these webhooks.
-enum class Modes : std::uint8_t { both, operators, hardened, admission };
+// `new_hardened` is hardened mode, except for the input of a cluster that already runs.
+enum class Modes : std::uint8_t { both, operators, hardened, admission, new_hardened };
 
 template <typename Spec>
 struct Rule {

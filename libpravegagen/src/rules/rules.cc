@@ -69,7 +69,8 @@ void check_rules(const Program& program, const std::vector<Source>& sources, Mod
     DecodeContext context(document, sources[document.source], mode, unknown_fields, diagnostics, {}, about.one_node);
     const bool is_admitted = about.runs || !document.renames.empty();
     for_rules<Spec>(mode, [&](const rules::Rule<Spec>& rule) {
-      if (!is_admitted || rule.modes != Modes::admission) rule.check(resource, context);
+      const bool is_skipped = (is_admitted && rule.modes == Modes::admission) || (about.runs && rule.modes == Modes::new_hardened);
+      if (!is_skipped) rule.check(resource, context);
     });
   });
 }

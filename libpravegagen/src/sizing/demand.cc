@@ -10,6 +10,7 @@
 #include "resources/retention.h"
 #include "resources/spec_access.h"
 #include "schema/pass_through_type.h"
+#include "settings/user_settings.h"
 #include "survival/placement_facts.h"
 #include "text/fmt.h"
 #include "text/formatting.h"
@@ -149,7 +150,7 @@ Demand demand_of(const std::vector<Value>& objects, const Program& program) {
   }
   demand.nodes = std::max(nodes_of(zones), survival::separate_workloads(workloads).nodes);
   for (const PravegaResource& resource : program.pravega) {
-    demand.containers.push_back({resource.name, segment_containers(value_or_empty(resource.spec.pravega))});
+    demand.containers.push_back({resource.name, UserSettings(resource, Component::segment_store).integer(kContainerCountOption)});
     add_retention(value_or_empty(resource.spec.scopes), demand.containers.back());
   }
   return demand;
