@@ -20,7 +20,9 @@ inline std::vector<Source> stack() {
 inline std::vector<Source> external_access(long segment_stores, const std::string& version = "0.13.0") {
   return {{"input.yaml", R"(apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
-spec: {lint: {waivers: [{check: L18, reason: both modes accept this statement of a trusted network}]}}
+spec:
+  lint: {waivers: [{check: L18, reason: both modes accept this statement of a trusted network}]}
+  networkPolicy: {clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}
 ---
 apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster

@@ -213,6 +213,7 @@ func TestOperatorUpgrade(t *testing.T) {
 	s.resetLowest(map[string]int{"zk": 3, bookies: 4, segmentStores: 3, controllers: 2})
 	pods, kept := s.uids("Pod"), s.uids("PersistentVolumeClaim", "StatefulSet", "Deployment")
 
+	s.apply(listedClients)
 	s.startProcess(s.namespace, s.namespace)
 	digest := s.awaitApprovalRequest(pvKind, "pv", "StatefulSet/"+bookies, "StatefulSet/"+segmentStores)
 	s.deleteAndAwaitRepair("Service", "zk-client")

@@ -188,6 +188,9 @@ func TestAdoption(t *testing.T) {
 	})
 }
 
+// listedClients allows the first NetworkPolicies of a running cluster.
+const listedClients = "{apiVersion: pravegagen.io/v1alpha1, kind: RenderConfig, metadata: {name: config}, spec: {networkPolicy: {clients: [{podSelector: {}}]}}}"
+
 func TestAdoptionThenHardenedMode(t *testing.T) {
 	scenario(t, "", func(m *managed) {
 		m.stop()
@@ -200,6 +203,7 @@ func TestAdoptionThenHardenedMode(t *testing.T) {
 		m.start()
 		m.allReady()
 		m.unchanged(pods)
+		m.apply(listedClients)
 		m.annotate(pvKind, "pv", "mode", "hardened")
 		m.awaitRecreated(pods)
 		m.allReady()

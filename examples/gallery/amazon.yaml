@@ -2,6 +2,13 @@
 # store. Requires the AWS Load Balancer Controller, ExternalDNS, a StorageClass named `gp3`, the bucket, and a Secret `s3` with
 # ACCESS_KEY_ID and SECRET_KEY. The load balancers are internal, and accept only the VPC. Without those source ranges, they
 # would require authentication and TLS.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
+spec:
+  networkPolicy:
+    clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]   # This namespace and the VPC.
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}

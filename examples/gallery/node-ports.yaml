@@ -1,5 +1,12 @@
 # External clients connect through NodePort Services, without load balancers. Every node needs an ExternalIP address.
-# Authentication is off, so restrict the ports 30008, 30009 and 30010 to 30012 with a firewall.
+# Authentication is off, so restrict the ports 30009 to 30012 with a firewall.
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+metadata: {name: pravegagen, namespace: streams}
+spec:
+  networkPolicy:
+    clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]   # This namespace, the external clients and the nodes.
+---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
 metadata: {name: zookeeper, namespace: streams}
@@ -19,7 +26,7 @@ apiVersion: pravega.pravega.io/v1beta1
 kind: PravegaCluster
 metadata: {name: pravega, namespace: streams}
 spec:
-  externalAccess: {enabled: true, type: NodePort, nodePorts: {grpc: 30009, rest: 30008, segmentStore: 30010}}
+  externalAccess: {enabled: true, type: NodePort, nodePorts: {grpc: 30009, segmentStore: 30010}}
   trustedNetwork: true   # The firewall admits only trusted clients.
   pravega:
     segmentStoreReplicas: 3

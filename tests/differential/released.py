@@ -15,6 +15,8 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from released_build import RELEASES, ROOT
 
+BEFORE_0_3 = RELEASES[:RELEASES.index("23aefe45")]
+EXPOSED = dict.fromkeys(BEFORE_0_3, "PVG1531 PVG1533") | {"23aefe45": "PVG1533"}
 # The keys are the name of the directory and the command line.
 REJECTED = {
     "custom-storage: render --mode=hardened input.yaml": {"69744f7": "PVG1501", "eb6d549": "PVG1501"},
@@ -24,11 +26,12 @@ REJECTED = {
     "storage-limits: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326 PVG1528"},
     "digests: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
     "platform: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
-    # These have an external Service without authentication and TLS.
-    **{f"{name}: render --mode=hardened input.yaml": dict.fromkeys(RELEASES, "PVG1531")
-       for name in ("autoscaling", "cert-manager", "load-balancers", "network-policy-outside", "node-ports", "owners", "zookeeper-outside")},
-    "for-argocd: render input.yaml": dict.fromkeys(RELEASES, "PVG1531"),
-    "openshift: render input.yaml": dict.fromkeys(RELEASES[1:], "PVG1531"),
+    # These have an external Service without authentication, TLS and a list of clients. Since 0.3.0, they state a trusted network.
+    **{f"{name}: render --mode=hardened input.yaml": EXPOSED
+       for name in ("autoscaling", "cert-manager", "load-balancers", "network-policy-outside", "node-ports", "owners")},
+    "zookeeper-outside: render --mode=hardened input.yaml": dict.fromkeys(BEFORE_0_3, "PVG1531"),
+    "for-argocd: render input.yaml": EXPOSED,
+    "openshift: render input.yaml": {release: codes for release, codes in EXPOSED.items() if release != RELEASES[0]},
 }
 
 

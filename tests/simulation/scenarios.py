@@ -75,7 +75,7 @@ ALL_KINDS = Deployment("all kinds of objects", merged(HARDENED.specs, {
     PV: {"externalAccess": {"enabled": True, "type": "NodePort"}, "trustedNetwork": True,
          "pravega": {"controllerReplicas": None, "longtermStorage": {"filesystem": {"nfs": {"server": "nas.example.com", "path": "/pravega"}}},
                      "options": {"bookkeeper.digest.password": "example"}}},
-}), ("networkPolicy={enabled: true, apiServer: [192.0.2.1/32]}", "monitoring={podMonitor: true, rules: true}",
+}), ("networkPolicy={enabled: true, apiServer: [192.0.2.1/32], clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}", "monitoring={podMonitor: true, rules: true}",
      "autoscaling.controller={min: 2, max: 4}", "certManager={issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}"))
 # The numbers are weights. Deployments with one component are more frequent, because they are several times faster.
 DEPLOYMENTS = (

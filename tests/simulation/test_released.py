@@ -1,6 +1,7 @@
 """Today's executors finish the plans that the executors of released commits began."""
 
 import contextlib
+import dataclasses
 import itertools
 
 import drivers
@@ -66,7 +67,10 @@ def test_half_finished_plan_is_finished(released, built, library, cluster_helper
             assert world.driver.run(world).state == "done"
         is_last, world.pending = bool(world.pending), []
         world.driver, world.memory, world.known_reads, world.own_rollouts = current, {}, [], {}
-        world.input = Input(*CHANGES[change])
+        deployment, step = CHANGES[change]
+        if deployment is HARDENED:  # The first NetworkPolicy of a running cluster needs this upgrade step.
+            deployment = dataclasses.replace(deployment, config=("networkPolicy.clients=[{podSelector: {}}]",))
+        world.input = Input(deployment, step)
         try:
             assert converge(world) == "done"
         except AssertionError as error:

@@ -2,6 +2,7 @@
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}
   autoscaling: {controller: {min: 2, max: 5}, segmentStore: {min: 3, max: 6, cpu: 60}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

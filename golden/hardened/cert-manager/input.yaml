@@ -2,6 +2,7 @@
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}
   clusterDomain: k8s.example.com
   certManager: {issuerRef: {name: ca, kind: ClusterIssuer}, keyStorePassword: {secretName: key-stores, key: jks}}
 ---

@@ -19,3 +19,8 @@ spec:
   pravega:
     segmentStoreSvcAnnotations: {lb.example.com/internal: "true"}
     segmentStoreLoadBalancerIP: 10.0.0.9
+---
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}

@@ -2,7 +2,7 @@
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
-  networkPolicy: {enabled: true, apiServer: [10.0.0.1/32, "fd00::1/128"]}
+  networkPolicy: {enabled: true, clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}], apiServer: [10.0.0.1/32, "fd00::1/128"]}
 ---
 apiVersion: bookkeeper.pravega.io/v1alpha1
 kind: BookkeeperCluster

@@ -15,3 +15,8 @@ metadata: {name: pv, namespace: streams}
 spec:
   externalAccess: {enabled: true, type: NodePort}
   trustedNetwork: true
+---
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}

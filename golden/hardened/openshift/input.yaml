@@ -3,7 +3,7 @@ apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 spec:
   fixedUsers: false
-  networkPolicy: {enabled: true, apiServer: ["fd00::1/128", "192.168.49.2/32:8443"]}
+  networkPolicy: {enabled: true, clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}], apiServer: ["fd00::1/128", "192.168.49.2/32:8443"]}
   monitoring: {podMonitor: true, labels: {release: kube-prometheus-stack}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1

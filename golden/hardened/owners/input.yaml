@@ -1,7 +1,7 @@
 # Objects that are owned by the resource they are made of; claims, and what belongs to no namespace, are not.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
-spec: {ownerReferences: true}
+spec: {ownerReferences: true, networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster

@@ -35,3 +35,8 @@ spec:
   externalAccess: {enabled: true, type: LoadBalancer, domainName: streams.example.org}
   trustedNetwork: true
   pravega: {longtermStorage: {s3: {bucket: streams, region: eu-west-1, credentialsSecret: keys}}}
+---
+apiVersion: pravegagen.io/v1alpha1
+kind: RenderConfig
+spec:
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}

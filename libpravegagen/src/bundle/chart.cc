@@ -5,8 +5,10 @@
 #include <map>
 #include <utility>
 
+#include "bundle/chart_checks.h"
 #include "bundle/chart_template.h"
 #include "compare/object_shapes.h"
+#include "model/labels.h"
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -41,6 +43,7 @@ struct Entry {
   std::string about;
   Value now;
   Value schema;
+  bool is_required = false;  // Helm removes a value that is set to null, and the template would then render an empty field.
 };
 
 Value text_schema(const ChartValue& value) {
@@ -89,29 +92,28 @@ std::string about_count(const std::set<std::int64_t>& allowed) {
 
 std::string joined(const std::string& a, const std::string& b) { return a.empty() || b.empty() ? a + b : a + " " + b; }
 
-// Whether the value null selects the default NetworkPolicies, and true the stricter ones.
-bool has_three_states(const ChartSwitch& one, const ChartContent& content) {
-  return one.role == Role::network_policy && std::ranges::any_of(content.objects, &BundleObject::replaces_default);
-}
-
-std::vector<Entry> entries_of(const ChartContent& content) {
+std::vector<Entry> entries_of(const ChartContent& content, const ChartFacts& facts) {
   std::vector<Entry> out;
   for (const ChartValue& value : content.values) {
     if (value.name.empty()) continue;
     Value schema = value.allowed.empty() ? text_schema(value) : count_schema(value.allowed);
     schema.set("description", value.field);
     const std::string limits = value.allowed.empty() ? std::string() : about_count(value.allowed);
-    out.push_back({value.name, joined(value.about, limits), value.now, std::move(schema)});
+    out.push_back({value.name, joined(value.about, limits), value.now, std::move(schema), value.now != Value("")});
   }
   for (const ChartSwitch& one : content.switches) {
     Value schema = Value::map({{"type", "boolean"}, {"description", "RenderConfig.spec." + std::string(one.name)}});
-    if (!has_three_states(one, content)) {
+    if (one.role != Role::network_policy) {
       out.push_back({std::string(one.name), std::string(one.about), Value(one.now), schema});
       continue;
     }
     schema.set("type", Value::list({"boolean", "null"}));
-    const char* about = "null creates the default NetworkPolicies, true those for all components and both directions, and false none.";
-    out.push_back({std::string(one.name), about, Value(), schema});
+    const bool has_one_set = std::ranges::any_of(content.objects, [](const BundleObject& object) {
+      return object.role == Role::network_policy && object.state == PolicyState::unless_false;
+    });
+    const char* about = "null creates the default NetworkPolicies, true also restricts outgoing connections, and false turns them off.";
+    const bool is_null = !has_one_set && facts.policies == PolicyState::if_null;
+    out.push_back({std::string(one.name), std::string(has_one_set ? one.about : about), is_null ? Value() : Value(one.now), schema});
   }
   return out;
 }
@@ -138,7 +140,7 @@ BundleFile values_yaml(const std::vector<Entry>& entries, const std::vector<std:
 }
 
 // The schema of what is at a name, in those of the names before it. Nothing else is taken.
-void add_schema(Value& schema, const std::vector<std::string_view>& path, Value leaf) {
+void add_schema(Value& schema, const std::vector<std::string_view>& path, Value leaf, bool is_required = false) {
   Value* at = &schema;
   for (const std::string_view part : path) {
     if (at->find("properties") == nullptr) {
@@ -146,6 +148,8 @@ void add_schema(Value& schema, const std::vector<std::string_view>& path, Value 
       at->set("additionalProperties", false);
       at->set("properties", Value(Value::Map()));
     }
+    if (is_required && at->find("required") == nullptr) at->set("required", Value::List());
+    if (is_required && std::ranges::count(items(*at->find("required")), Value(part)) == 0) at->find("required")->push_back(Value(part));
     at = at->find("properties");
     if (at->find(part) == nullptr) at->set(part, Value(Value::Map()));
     at = at->find(part);
@@ -155,7 +159,7 @@ void add_schema(Value& schema, const std::vector<std::string_view>& path, Value 
 
 BundleFile values_schema(const std::vector<Entry>& entries) {
   Value schema = Value::map({{"$schema", "http://json-schema.org/draft-07/schema#"}});
-  for (const Entry& entry : entries) add_schema(schema, split(entry.name, '.'), entry.schema);
+  for (const Entry& entry : entries) add_schema(schema, split(entry.name, '.'), entry.schema, entry.is_required);
   // Helm hands it down to charts within charts.
   add_schema(schema, {"global"}, Value::map({{"type", "object"}}));
   // By convention, a parent chart uses this value as the condition of a dependency.
@@ -166,52 +170,24 @@ BundleFile values_schema(const std::vector<Entry>& entries) {
   return {"values.schema.json", out + "\n"};
 }
 
-std::string object_template(const BundleObject& object, const ChartContent& content) {
+std::string object_template(const BundleObject& object, const ChartContent& content, const ChartFacts& facts) {
+  const auto only_if = [](std::string_view condition, std::string_view text) {
+    if (condition == "true" || condition == "false") return std::string(condition == "true" ? text : "");
+    return concat({"{{- if ", condition, " }}\n", text, "{{- end }}\n"});
+  };
   std::string text = "---\n" + template_text(object.tree, content.slots, content.values);
-  const auto found =
-      std::find_if(content.switches.begin(), content.switches.end(), [&](const ChartSwitch& one) { return object.role == one.role; });
-  if (found == content.switches.end()) return text;
-  const bool is_default = has_three_states(*found, content) && !object.replaces_default;
-  return concat({"{{- if ", is_default ? R"(kindIs "invalid" )" : "", ".Values.", found->name, " }}\n", text, "{{- end }}\n"});
-}
-
-// Returns the namespace of the input if the chart replaces it with the namespace of the release, and otherwise an empty string.
-std::string_view replaced_namespace(const ChartContent& content) {
-  const auto found = std::find_if(content.values.begin(), content.values.end(), [](const ChartValue& one) { return one.name.empty(); });
-  return found == content.values.end() ? std::string_view() : std::string_view(found->in_objects);
-}
-
-// Returns the object's namespace, or an empty string if the object is in the namespace of the release.
-std::string fixed_namespace(const BundleObject& object, const ChartContent& content) {
-  return std::string(replaced_namespace(content).empty() ? object.tree.find("metadata")->text_at("namespace") : "");
+  if (object.role == Role::network_policy) return only_if(policy_condition(object.state, content, facts), text);
+  if (const std::size_t label = text.find(concat({"    ", labels::kDefaultClients, ": "})); label != std::string::npos) {
+    const std::size_t length = text.find('\n', label) + 1 - label;
+    text.replace(label, length, only_if(policy_condition(PolicyState::unless_false, content, facts), text.substr(label, length)));
+  }
+  const auto found = std::ranges::find(content.switches, object.role, &ChartSwitch::role);
+  return found == content.switches.end() ? text : only_if(concat({".Values.", found->name}), text);
 }
 
 std::string namespace_of(const BundleObject& object, const ChartContent& content) {
   const std::string fixed = fixed_namespace(object, content);
   return fixed.empty() ? "{{ .Release.Namespace }}" : fixed;
-}
-
-// Returns a template that renders nothing, and fails if the release would lose data. `lookup` finds nothing during `helm template`.
-std::string checks(const ChartContent& content, const ChartFacts& facts) {
-  std::string out;
-  const std::string_view home = replaced_namespace(content);
-  if (!facts.shared.empty() && !home.empty()) {
-    out += concat({"{{- if and .Release.IsInstall (ne .Release.Namespace \"", home,
-                   "\") }}\n{{- fail \"this chart was generated for the namespace ", home,
-                   ", and a release in another namespace would use the same ", facts.shared,
-                   ". Generate a separate chart from an input with this namespace and its own ", facts.shared, "\" }}\n{{- end }}\n"});
-  }
-  for (const BundleObject& object : content.objects) {
-    if (object.component != Component::bookie || object.role != Role::workload) continue;
-    const std::string_view name = object.tree.find("metadata")->text_at("name");
-    const std::string fixed = fixed_namespace(object, content);
-    out += concat({"{{- $desired := int (", count_expression(at(object.tree, {"spec", "replicas"}), content.slots, content.values),
-                   ") }}\n{{- with lookup \"apps/v1\" \"StatefulSet\" ", fixed.empty() ? ".Release.Namespace" : "\"" + fixed + "\"", " \"",
-                   name, "\" }}{{ if lt $desired (int .spec.replicas) }}\n{{- fail (printf \"scaling StatefulSet/", name,
-                   " from %d to %d removes bookies without decommissioning them, which can lose data. Keep the current number of "
-                   "bookies, or scale down with `pravegagen apply` first\" (int .spec.replicas) $desired) }}\n{{- end }}{{ end }}\n"});
-  }
-  return out;
 }
 
 std::string notes(const ChartContent& content, const ChartFacts& facts) {
@@ -234,7 +210,7 @@ std::string notes(const ChartContent& content, const ChartFacts& facts) {
 }  // namespace
 
 std::vector<BundleFile> chart_files(const ChartContent& content, const ChartFacts& facts) {
-  const std::vector<Entry> entries = entries_of(content);
+  const std::vector<Entry> entries = entries_of(content, facts);
   std::vector<BundleFile> out = {{".helmignore", ".pravegagen\n"},
                                  chart_yaml(facts),
                                  values_yaml(entries, content.fixed),
@@ -242,10 +218,10 @@ std::vector<BundleFile> chart_files(const ChartContent& content, const ChartFact
                                  {"templates/NOTES.txt", notes(content, facts)},
                                  {"templates/_checksum.tpl", std::string(checksum_helper())}};
   std::map<std::string, std::string> templates;
-  if (std::string text = checks(content, facts); !text.empty()) templates["templates/checks.yaml"] = std::move(text);
+  if (std::string text = chart_checks(content, facts); !text.empty()) templates["templates/checks.yaml"] = std::move(text);
   for (const BundleObject& object : content.objects) {
     const std::string stem = object.role ? file_stem(component_text(object.component)) : "tests/stream";
-    templates["templates/" + stem + ".yaml"] += object_template(object, content);
+    templates["templates/" + stem + ".yaml"] += object_template(object, content, facts);
   }
   for (auto& [path, text] : templates) out.push_back({path, std::move(text)});
   return out;

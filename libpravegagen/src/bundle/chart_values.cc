@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "compare/object_shapes.h"
+#include "model/labels.h"
 #include "value/quantity.h"
 
 namespace pvg {
@@ -122,6 +123,16 @@ std::vector<std::string> probes(ValueForm form, std::string_view now) {
   }
 }
 
+// Returns the objects that a switch must not change. The chart renders the label of the default clients together with the policies.
+std::vector<Value> other_trees(const Variant& variant, Role switched) {
+  std::vector<Value> out;
+  for (const BundleObject& object : variant.objects) {
+    if (object.role == switched) continue;
+    if (Value* labels = member_at(out.emplace_back(object.tree), "metadata.labels")) labels->erase(labels::kDefaultClients);
+  }
+  return out;
+}
+
 class Finder {
  public:
   Finder(const MakeVariant& make, const std::vector<Value>& resources) : make_(make), resources_(resources) {}
@@ -162,20 +173,17 @@ class Finder {
 
   // Adds the objects of a role to the chart if that changes no other.
   void try_switch(ChartSwitch one) {
-    const auto has_role = [&](const BundleObject& object) { return object.role == one.role; };
-    one.now = std::any_of(base_.objects.begin(), base_.objects.end(), has_role);
+    const bool is_for_policies = one.role == Role::network_policy;
+    one.now = std::ranges::any_of(base_.objects, [&](const BundleObject& object) {
+      return object.role == one.role && (!is_for_policies || object.state != PolicyState::if_false);
+    });
     std::string wanted = setting("RenderConfig.spec", one.name, one.now ? "false" : "true");
     std::optional<Variant> other = with(wanted);
     if (!other || (!one.now && warns_of_more(base_, *other))) return;
     const Variant& with_objects = one.now ? base_ : *other;
     const Variant& without = one.now ? *other : base_;
-    auto rest = without.objects.begin();
-    for (const BundleObject& object : with_objects.objects) {
-      if (has_role(object)) continue;
-      if (rest == without.objects.end() || !(rest->tree == object.tree)) return;
-      ++rest;
-    }
-    if (rest != without.objects.end() || with_objects.objects.size() == without.objects.size()) return;
+    if (with_objects.objects.size() == without.objects.size() || other_trees(with_objects, one.role) != other_trees(without, one.role))
+      return;
     if (!one.now) {
       settings_.push_back(std::move(wanted));
       base_ = std::move(*other);

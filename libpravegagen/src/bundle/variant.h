@@ -2,6 +2,7 @@
 // variants what depends on what, so that nothing here knows how objects are built.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -12,11 +13,14 @@
 
 namespace pvg {
 
+// The states of a chart's value networkPolicy.enabled in which a NetworkPolicy is rendered.
+enum class PolicyState : std::uint8_t { unless_false, if_null, if_true, if_false };
+
 struct BundleObject {
   Component component = Component::pravega;
   std::optional<Role> role;  // none: a test, which is no part of the deployment
   Value tree;
-  bool replaces_default = false;  // With `networkPolicy.enabled: true`, such NetworkPolicies replace the default ones.
+  PolicyState state = PolicyState::unless_false;
 };
 
 struct Variant {

@@ -73,6 +73,8 @@ void check_objects(Comparison& comparison);
 void check_identities(Comparison& comparison);
 // Checks the objects that the servers read only at startup.
 void check_startup_inputs(Comparison& comparison);
+// Checks the changes that cut off clients, or pause them for long.
+void check_clients(Comparison& comparison);
 // Checks the retention of the declared streams.
 void check_retention(Comparison& comparison);
 // Checks the number of servers, and how many of them restart at once.

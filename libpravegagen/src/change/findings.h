@@ -20,7 +20,7 @@ enum class Verdict : std::uint8_t {
   not_compared,  // A value is not available, so the rules cannot tell whether it changes.
   uncertain,     // The change is unsafe only under a condition that the rules cannot check.
   prefers_plan,  // A plan makes the change safe. A plain apply disrupts the cluster.
-  needs_plan,    // A plan makes the change safe. A plain apply fails or loses data.
+  needs_plan,    // A plan makes the change safe. A plain apply fails, loses data or pauses the clients for long.
   data_loss,     // The servers would not find their data. The user can override this with --accept.
   forbidden,     // The API server rejects the change, or the servers would not work afterward.
 };

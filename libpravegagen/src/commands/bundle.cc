@@ -5,10 +5,12 @@
 
 #include "bundle/chart.h"
 #include "bundle/kustomization.h"
+#include "change/client_rules.h"
 #include "commands/diff.h"
 #include "commands/status.h"
 #include "compare/object_shapes.h"
 #include "graph/write_node.h"
+#include "live/views.h"
 #include "program/settings.h"
 
 namespace pvg {
@@ -47,37 +49,60 @@ std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
 
 enum class Tests : std::uint8_t { none, helm };
 
-// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs both sets of policies. An overlay can derive
+PolicyState policy_state(const Platform& platform) {
+  if (platform.network_policies == NetworkPolicies::none) return PolicyState::if_false;
+  return platform.network_policies == NetworkPolicies::complete ? PolicyState::if_true : PolicyState::if_null;
+}
+
+// A chart's value networkPolicy.enabled has the three states of the field, so the chart needs the policies of each. An overlay can derive
 // a policy from any value, so each variant builds its own. Most variants have equal policies, and the checks run only for new ones.
-class EnabledPolicies {
+class OtherPolicies {
  public:
-  std::vector<BundleObject> of(const std::vector<Source>& sources, const CompileOptions& options) {
+  // Completes a variant whose own state is not false. If the input is invalid with the other of null and true, its policies serve both.
+  void add(const std::vector<Source>& sources, const CompileOptions& options, const Platform& platform,
+           std::vector<BundleObject>& objects) {
+    const bool is_default = platform.network_policies == NetworkPolicies::by_default;
+    std::optional<Policies> other =
+        is_default ? of(sources, options, "true", PolicyState::if_true) : of(sources, options, "null", PolicyState::if_null);
+    if (other) {
+      for (BundleObject& own : objects) own.state = policy_state(platform);
+      std::ranges::move(*other, std::back_inserter(objects));
+    }
+    if (platform.protects_servers())
+      std::ranges::move(of(sources, options, "false", PolicyState::if_false).value_or(Policies()), std::back_inserter(objects));
+  }
+
+ private:
+  using Policies = std::vector<BundleObject>;
+
+  std::optional<Policies> of(const std::vector<Source>& sources, const CompileOptions& options, const std::string& enabled,
+                             PolicyState state) {
     Diagnostics diagnostics;
-    const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.networkPolicy.enabled=true"}, diagnostics);
+    const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.networkPolicy.enabled=" + enabled}, diagnostics);
     const Compilation compilation{changed, options, diagnostics};
     const Run run = compile(decode(parse(compilation), compilation), compilation, Build::trial);
     diagnostics.drop_waived();
-    if (diagnostics.has_errors()) return {};
+    if (diagnostics.has_errors()) return std::nullopt;
 
-    std::vector<BundleObject> policies;
+    Policies policies;
     for (const Node& node : run.graph.nodes) {
-      if (node.role == Role::network_policy) policies.push_back({node.component, node.role, tree_of(node), true});
+      if (node.role == Role::network_policy) policies.push_back({node.component, node.role, tree_of(node), state});
     }
-    const auto is_same = [&](const std::vector<BundleObject>& valid) {
+    const auto is_same = [&](const Policies& valid) {
       return std::ranges::equal(valid, policies, {}, &BundleObject::tree, &BundleObject::tree);
     };
     if (std::ranges::any_of(valid_, is_same)) return policies;
     static_cast<void>(compile(compilation));
-    return diagnostics.has_errors() ? std::vector<BundleObject>() : valid_.emplace_back(std::move(policies));
+    if (diagnostics.has_errors()) return std::nullopt;
+    return valid_.emplace_back(std::move(policies));
   }
 
- private:
-  std::vector<std::vector<BundleObject>> valid_;
+  std::vector<Policies> valid_;
 };
 
 MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string> always, Tests tests) {
   return [&sources, &options, always = std::move(always), tests,
-          enabled = EnabledPolicies()](const std::vector<std::string>& more) mutable -> std::optional<Variant> {
+          others = OtherPolicies()](const std::vector<std::string>& more) mutable -> std::optional<Variant> {
     std::vector<std::string> settings = always;
     settings.insert(settings.end(), more.begin(), more.end());
     Diagnostics diagnostics;
@@ -89,9 +114,10 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     out.warnings = warnings_of(diagnostics);
     for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, tree_of(node)});
     if (tests == Tests::helm) {
-      const bool has_policies = std::ranges::count(run.graph.nodes, Role::network_policy, &Node::role) > 0;
-      if (has_policies && run.platform.network_policies == NetworkPolicies::by_default) {
-        std::ranges::move(enabled.of(changed, options), std::back_inserter(out.objects));
+      if (run.platform.network_policies == NetworkPolicies::none) {
+        for (BundleObject& object : out.objects) object.state = PolicyState::if_false;
+      } else if (run.mode == Mode::hardened) {
+        others.add(changed, options, run.platform, out.objects);
       }
       for (const Value& job : stream_check_jobs(run)) out.objects.push_back(helm_test(job));
     }
@@ -110,7 +136,8 @@ std::string_view shared_by_releases(const Value& resource) {
   return has_names || (access.is_string() && !spec.text_at("domainName").empty()) ? "external DNS names" : "";
 }
 
-ChartFacts facts_of(const std::vector<Value>& resources, const Platform& platform) {
+ChartFacts facts_of(const std::vector<Value>& resources, const Run& run) {
+  const Platform& platform = run.platform;
   const auto pravega =
       std::find_if(resources.begin(), resources.end(), [](const Value& one) { return one.text_at("kind") == "PravegaCluster"; });
   const Value& named = pravega == resources.end() ? resources.front() : *pravega;
@@ -120,6 +147,14 @@ ChartFacts facts_of(const std::vector<Value>& resources, const Platform& platfor
   facts.kubernetes = std::to_string(platform.kubernetes.major) + "." + std::to_string(platform.kubernetes.minor);
   for (const Value& resource : resources) {
     if (facts.shared.empty()) facts.shared = shared_by_releases(resource);
+  }
+  facts.policies = policy_state(platform);
+  const std::vector<ComparedObject> objects = compared_objects(run.graph);
+  const ObjectIndex index(objects);
+  for (const ComparedObject& stores : objects) {
+    const bool is_store = stores.node->component == Component::segment_store && stores.kind == ObjectKind::stateful_set;
+    if (is_store && !WorkloadView(stores).updates_on_delete() && change::skips_epochs(stores, index))
+      facts.restarted_together.insert(stores.name);
   }
   return facts;
 }
@@ -139,11 +174,10 @@ CompileResult bundle(const std::vector<Source>& sources, const CompileOptions& o
     // What the chart's objects need under Helm, unless another tool is to apply it, as Argo CD does.
     std::vector<std::string> always;
     if (!run.config.spec.tool) always.emplace_back("RenderConfig.spec.for=helm");
-    files = chart_files(chart_content(variants_of(sources, options, std::move(always), Tests::helm), resources),
-                        facts_of(resources, run.platform));
+    files = chart_files(chart_content(variants_of(sources, options, std::move(always), Tests::helm), resources), facts_of(resources, run));
   } else {
     files = kustomization_files(variants_of(sources, options, {}, Tests::none), resources,
-                                run.platform.network_policies == NetworkPolicies::by_default);
+                                run.platform.network_policies != NetworkPolicies::none);
   }
   for (BundleFile& file : files) {
     result.objects.push_back({"", "File", "", std::move(file.path), "", "", {}});

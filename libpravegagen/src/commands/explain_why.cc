@@ -13,6 +13,7 @@
 #include "catalog/secrets.h"
 #include "commands/overlay.h"
 #include "commands/trial.h"
+#include "effective/default_clients.h"
 #include "graph/write_node.h"
 #include "model/delta.h"
 #include "program/settings.h"
@@ -93,7 +94,8 @@ enum class Seen : std::uint8_t { same, other, gone };
 
 // Returns whether a partial model determines the value. See ResolvedInput.
 bool is_in_partial_graph(const Node& node, const FieldPath& path, const Run& run, const CompileOptions& options) {
-  const bool follows_pods = node.role == Role::network_policy || node.role == Role::permission_binding || node.role >= Role::pod_monitor;
+  const bool follows_pods = node.role == Role::network_policy || node.role == Role::permission_binding || node.role >= Role::pod_monitor ||
+                            effective::has_default_clients(node);
   const bool includes_annotations = path.text() == "metadata" || path.text().starts_with("metadata.annotations");
   const bool has_order = includes_annotations && (run.platform.tool == Tool::argocd || run.platform.tool == Tool::kpt);
   return !follows_pods && !has_order && run.program.config_maps.empty() && overlays_of(run, options).empty();

@@ -11,6 +11,7 @@
 #include "components/finish.h"
 #include "components/overlaid_auto_recovery.h"
 #include "effective/address_lookup.h"
+#include "effective/default_clients.h"
 #include "effective/default_policies.h"
 #include "effective/graph_rules.h"
 #include "graph/lint_text.h"
@@ -117,8 +118,9 @@ void follow_workloads(Run& run, bool has_overlays) {
   if (policies == NetworkPolicies::none && !has_overlays) return;
   const PodIndex pods(run.graph);
   const std::vector<effective::Flow> flows = effective::flows_of(run.graph, pods, run.servers());
+  if (policies != NetworkPolicies::none) effective::apply_default_clients(run.platform, run.servers(), run.graph);
   if (policies == NetworkPolicies::by_default) {
-    effective::omit_policies_of_shared_servers({run.program, run.links, pods, flows}, run.graph);
+    effective::omit_policies_of_shared_servers({run.program, run.links, pods, flows}, run.platform, run.graph);
     effective::admit_scrapers(run.platform, run.servers(), run.graph);
   }
   run.blocked_flows = effective::admit_flows(flows, pods, run.platform, run.graph);
@@ -190,11 +192,13 @@ Run build(ResolvedInput input, const Compilation& compilation) {
   }
   if (run.is_partial) return run;
   follow_workloads(run, false);
-  if (!apply_overlays(run, compilation)) return run;
-  for (BookieModel& bookies : run.model.bookkeeper) update_auto_recovery(bookies, run.graph);
-  if (settings) update_monitoring(*settings, run);
-  run.read_servers.reset();
-  follow_workloads(run, true);
+  if (apply_overlays(run, compilation)) {
+    for (BookieModel& bookies : run.model.bookkeeper) update_auto_recovery(bookies, run.graph);
+    if (settings) update_monitoring(*settings, run);
+    run.read_servers.reset();
+    follow_workloads(run, true);
+  }
+  effective::label_closed_services(run.graph);
   return run;
 }
 

@@ -1,6 +1,7 @@
 // Validates an input, and reports what a plain apply would break in a cluster that runs the previous input.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -103,21 +104,24 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
   std::vector<change::Finding> findings = change_findings(state, now, state.after, input.differences);
   report_restarts(state, input.differences, diagnostics);
   change::Verdict worst = change::Verdict::not_compared;
-  for (const change::Finding& finding : findings) worst = std::max(worst, finding.verdict);
-  if (!input.differences.empty() && !diagnostics.has_errors()) {
+  std::set<ClusterName> with_plan_advice;
+  for (const change::Finding& finding : findings) {
+    worst = std::max(worst, finding.verdict);
+    const bool explains_steps = finding.verdict >= change::Verdict::prefers_plan && finding.code != Code::long_pause;
+    if (explains_steps && finding.code != Code::closed_to_clients) with_plan_advice.insert(finding.cluster);
+  }
+  // An accepted finding means that the change goes through a plan.
+  const bool has_plan = std::erase_if(findings, [&](const change::Finding& finding) { return reports.accepts(finding); }) > 0;
+  const auto prevents_plan = [](const change::Finding& one) {
+    return one.verdict >= change::Verdict::data_loss && one.code != Code::closed_to_clients;
+  };
+  if (!input.differences.empty() && !diagnostics.has_errors() && !has_plan && std::ranges::none_of(findings, prevents_plan)) {
     input.before = state.before;
     input.after = state.after;
     input.clusters = cluster_names(now.program);
-    // A change that needs a plan is never applied in another way.
-    if (worst < change::Verdict::needs_plan) {
-      report_remaining_objects(input, now.platform.tool, diagnostics);
-      report_unlabeled_pods(input, diagnostics);
-    }
-    std::optional<Diagnostic> omitted =
-        worst < change::Verdict::prefers_plan ? omitted_by_plain_apply(input, now.platform.tool) : std::nullopt;
-    if (omitted) diagnostics.add(std::move(*omitted));
+    if (worst < change::Verdict::needs_plan) report_remaining_objects(input, now.platform.tool, diagnostics);
+    report_omitted_steps(input, now.platform.tool, with_plan_advice, diagnostics);
   }
-  std::erase_if(findings, [&](const change::Finding& finding) { return reports.accepts(finding); });
   std::vector<Diagnostic> located = reports.locate(findings);
   for (std::size_t i = 0; i < findings.size(); ++i) {
     Diagnostic& diagnostic = located[i];

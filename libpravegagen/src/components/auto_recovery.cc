@@ -57,8 +57,7 @@ Value derived_pod(const BookieModel& bookies, const Value& bookie) {
   for (const auto& [key, value] : workload.pod_annotations) placement::object_at(*pod.find("metadata"), "annotations").set(key, value);
 
   Value& spec = *pod.find("spec");
-  // On the host's network, the HTTP port would conflict with that of a bookie.
-  for (const std::string_view field : {"hostNetwork", "resourceClaims", "resources"}) spec.erase(field);
+  for (const std::string_view field : {"resourceClaims", "resources"}) spec.erase(field);
   remove_claims(pod);
   spec.set("tolerations", placement::leave_failed_nodes(items(at(spec, "tolerations"))));
   if (at(spec, "initContainers").is_list()) {

@@ -30,6 +30,9 @@ void add_trust_store(const Value& store_template, std::string_view path, Value& 
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph);
 // `peers_key` is "from" for an ingress rule, and "to" for an egress rule.
 [[nodiscard]] Value policy_rule(const NetworkRuleModel& model, std::string_view peers_key);
+// Returns the spec of a NetworkPolicy that selects no pod. A tool does not delete a policy that is protected from pruning, so the output
+// overwrites such a policy with this spec instead of omitting it.
+[[nodiscard]] Value inactive_policy_spec();
 void add_certificate(const WorkloadModel& workload, Component component, Graph& graph);
 void add_autoscaler(const AutoscalerModel& model, const std::string& name, const WorkloadModel& workload, Component component,
                     Graph& graph);

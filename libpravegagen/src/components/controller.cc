@@ -76,6 +76,9 @@ kube::Service external_service(const ExternalServiceModel& external, const Contr
   out.external_traffic_policy = external.traffic_policy;
   out.load_balancer_class = external.load_balancer_class;
   out.load_balancer_source_ranges = external.source_ranges;
+  // Stream clients need only gRPC, and the REST port serves the metrics without authentication.
+  if (external.type != "ClusterIP" && !external.rest_node_port)
+    std::erase_if(out.ports, [](const kube::ServicePort& port) { return port.name == names::kRestPort; });
   for (kube::ServicePort& port : out.ports) port.node_port = port.name == kGrpcPortName ? external.node_port : external.rest_node_port;
   return out;
 }

@@ -39,6 +39,11 @@ Value policy_rule(const NetworkRuleModel& model, std::string_view peers_key) {
   return rule;
 }
 
+Value inactive_policy_spec() {
+  return Value::map(
+      {{"podSelector", placement::label_selector({{"pravegagen.io/inactive-policy", "true"}})}, {"policyTypes", Value::list({"Ingress"})}});
+}
+
 void add_network_policy(const WorkloadModel& workload, Component component, Graph& graph) {
   if (!workload.network_policy) return;
   const NetworkPolicyModel& model = *workload.network_policy;
@@ -52,6 +57,7 @@ void add_network_policy(const WorkloadModel& workload, Component component, Grap
   if (!model.ingress.empty()) policy.spec.set("ingress", policy_rules(model.ingress, "from"));
   policy.spec.set("podSelector", placement::label_selector(workload.labels.target));
   policy.spec.set("policyTypes", restricts_egress ? Value::list({"Ingress", "Egress"}) : Value::list({"Ingress"}));
+  if (model.is_inactive) policy.spec = inactive_policy_spec();
   graph.add(component, Role::network_policy, workload.origin, std::move(policy));
 }
 

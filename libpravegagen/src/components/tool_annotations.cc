@@ -90,8 +90,9 @@ bool is_rendered_job(const Node& node) { return node.role == Role::size_job || n
 
 // Only a plan removes bookies and ZooKeeper members safely, and until then their pods need these objects.
 bool serves_stored_data(const Node& node) {
-  constexpr std::array kNeeded = {Role::workload,    Role::service_account, Role::config_map,       Role::topology,         Role::secret,
-                                  Role::certificate, Role::service,         Role::headless_service, Role::disruption_budget};
+  constexpr std::array kNeeded = {
+      Role::workload,    Role::service_account, Role::config_map,       Role::topology,          Role::secret,
+      Role::certificate, Role::service,         Role::headless_service, Role::disruption_budget, Role::network_policy};
   return (node.component == Component::zookeeper || node.component == Component::bookie) && std::ranges::count(kNeeded, node.role) > 0;
 }
 

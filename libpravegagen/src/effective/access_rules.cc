@@ -5,8 +5,11 @@
 #include <string>
 #include <utility>
 
+#include "effective/default_clients.h"
 #include "effective/exposure.h"
+#include "effective/policies.h"
 #include "graph/lint_text.h"
+#include "resources/spec_access.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
 
@@ -33,13 +36,21 @@ bool is_client_port(const ServerConfig& server, std::int64_t port) {
 }
 
 // Only the client ports of Pravega can authenticate. `server` is null if an overlay has replaced the server's container.
-std::optional<OpenPort> open_port(const Exposure& exposure, const RenderedServer* server) {
+std::optional<OpenPort> open_port(const Exposure& exposure, const RenderedServer* server, bool exports_metrics) {
   if (server == nullptr || server->config.product != Product::pravega || !is_client_port(server->config, exposure.port)) {
     return OpenPort{concat({", and port ", std::to_string(exposure.port), " does not authenticate its clients"}),
                     "otherwise restrict the Service to trusted addresses, or remove it"};
   }
   const ServerConfig& config = server->config;
-  if (config.authentication && config.tls) return std::nullopt;
+  if (config.authentication && config.tls) {
+    const bool is_rest =
+        config.component == Component::controller && exposure.port == config.integer("controller.service.rest.listener.port");
+    if (!is_rest || !exports_metrics) return std::nullopt;
+    return OpenPort{
+        concat({", and port ", std::to_string(exposure.port),
+                " serves the metrics without authentication, so anyone can read the names of all streams"}),
+        "otherwise restrict the Service to trusted addresses, or remove that port, which spec.externalAccess.nodePorts.rest adds"};
+  }
   if (config.authentication)
     return OpenPort{" without TLS, so passwords and events travel in plain text", "otherwise enable TLS in spec.tls.static"};
   if (config.tls) return OpenPort{" without authentication, so anyone can read and delete streams", "otherwise enable spec.authentication"};
@@ -82,7 +93,8 @@ std::vector<AccessFinding> open_services(const AccessInput& input, const std::ve
     const Node& workload = *exposure.workload;
     if (exposure.is_restricted || trusted.contains(workload.origin)) continue;
     const std::shared_ptr<const RenderedServer> server = input.servers.read(workload);
-    const std::optional<OpenPort> open = open_port(exposure, server.get());
+    const std::optional<OpenPort> open =
+        open_port(exposure, server.get(), input.servers.settings(workload.origin, Component::controller).exports_prometheus);
     // The client ports of a controller share their settings.
     const bool is_client = server && server->config.product == Product::pravega && is_client_port(server->config, exposure.port);
     if (!open || !reported.emplace(&workload, is_client ? 0 : exposure.port).second) continue;
@@ -99,7 +111,7 @@ std::vector<AccessFinding> open_services(const AccessInput& input, const std::ve
 std::vector<AccessFinding> unprotected_backends(const AccessInput& input) {
   std::set<const Document*> with_policy;
   for (const Node& node : input.graph.nodes) {
-    if (node.role == Role::network_policy) with_policy.insert(node.origin);
+    if (node.role == Role::network_policy && !is_inactive_policy(node)) with_policy.insert(node.origin);
   }
   std::vector<AccessFinding> out;
   for (std::size_t i = 0; i < input.program.pravega.size(); ++i) {
@@ -123,6 +135,30 @@ std::vector<AccessFinding> unprotected_backends(const AccessInput& input) {
     }
   }
   return out;
+}
+
+// The default policy would block external clients, and any wider one would open the streams to every pod. An overlay can also turn off
+// the authentication of a cluster whose policies are already open.
+void report_unlisted_clients(const AccessInput& input, const std::vector<Exposure>& exposures, Diagnostics& diagnostics) {
+  const NetworkPolicyConfig& policies = value_or_empty(input.config.spec.network_policy);
+  if (policies.clients || policies.enabled == false) return;
+  for (const PravegaResource& resource : input.program.pravega) {
+    if (requires_login(resource.document, input.servers)) continue;
+    const auto is_own = [&](const Exposure& exposure) { return exposure.workload->origin == resource.document; };
+    const auto has_own_default = [&](const Node& node) { return node.origin == resource.document && has_default_clients(node); };
+    const auto exposure = std::ranges::find_if(exposures, is_own);
+    const bool is_exposed = exposure != exposures.end();
+    const bool states_login = value_or_empty(value_or_empty(resource.spec.authentication).enabled);
+    if (!is_exposed && (!states_login || std::ranges::any_of(input.graph.nodes, has_own_default))) continue;
+    diagnostics.add(diagnostic_at(
+        *resource.document, Severity::error, Code::unlisted_clients,
+        is_exposed ? exposing_field(*exposure) : FieldPath{"spec", "authentication"},
+        is_exposed
+            ? "external access without authentication requires a list of clients, because Pravega admits only its own namespace by default"
+            : "an overlay turns off authentication, so any pod could read and delete the streams",
+        "set spec.networkPolicy.clients in the RenderConfig, for example to `[{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/16}}]` with the "
+        "addresses of your clients and nodes; or enable authentication"));
+  }
 }
 
 // A leftover statement would silently permit the next external Service.
@@ -150,6 +186,7 @@ void check_access(const AccessInput& input, Diagnostics& diagnostics) {
   report_all(open_services(input, exposures), is_hardened ? Severity::error : Severity::warning, Code::open_service);
   if (!is_hardened) return;  // Operator mode has neither NetworkPolicies nor the field trustedNetwork.
   report_all(unprotected_backends(input), Severity::warning, Code::missing_setting);
+  report_unlisted_clients(input, exposures, diagnostics);
   report_unused_statements(input.program, exposures, diagnostics);
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "components/components.h"
 #include "effective/policies.h"
 #include "graph/write_node.h"
 #include "program/address.h"
@@ -149,14 +150,14 @@ std::map<std::int32_t, MetricsPort> metrics_ports(const Node& workload, Rendered
     const bool is_generated = workload.component == Component::zookeeper && port.is_of_server && port.name == "metrics";
     if (is_generated) continue;  // It already has its rule.
     if (std::ranges::none_of(ports, is_same_of_server)) {
-      out.emplace(port.number, is_named_for_metrics(port.name) ? MetricsPort::only_metrics : MetricsPort::shared);
+      out.emplace(port.number, is_named_for_metrics(port.name) ? MetricsPort::harmless : MetricsPort::sensitive);
     } else if (is_named_for_metrics(port.name) || (!shared.empty() && port.name == shared)) {
-      out.emplace(port.number, MetricsPort::shared);
+      out.emplace(port.number, MetricsPort::sensitive);
     }
   }
   const std::string_view annotated = at(tree, {"spec", "template", "metadata", "annotations"}).text_at("prometheus.io/port");
   for (const Address& address : parse_addresses(concat({"pod:", annotated}))) {
-    if (address.port > 0 && address.port <= 65535) out.emplace(*address.port, MetricsPort::shared);
+    if (address.port > 0 && address.port <= 65535) out.emplace(*address.port, MetricsPort::sensitive);
   }
   return out;
 }
@@ -165,7 +166,7 @@ bool is_generated_policy(const Node& node) { return node.role == Role::network_p
 
 }  // namespace
 
-void omit_policies_of_shared_servers(const KnownConnections& known, Graph& graph) {
+void omit_policies_of_shared_servers(const KnownConnections& known, const Platform& platform, Graph& graph) {
   const ResourceUsers users(known);
   const Resources exposed = exposed_resources(graph, known.pods);
   Resources shared;
@@ -185,14 +186,20 @@ void omit_policies_of_shared_servers(const KnownConnections& known, Graph& graph
   for (const Node& node : graph.nodes) {
     if (node.role == Role::network_policy && !is_generated_policy(node)) from_overlays.insert(name_of(node));
   }
+  for (Node& node : graph.nodes) {
+    const bool is_protected = platform.protects_servers() && node.component != Component::auto_recovery;
+    if (is_protected && is_generated_policy(node) && shared.contains(node.origin))
+      std::get<kube::OtherObject>(node.object).spec = inactive_policy_spec();
+  }
   std::erase_if(graph.nodes, [&](const Node& node) {
-    return is_generated_policy(node) && (shared.contains(node.origin) || from_overlays.contains(name_of(node)));
+    if (!is_generated_policy(node)) return false;
+    return (shared.contains(node.origin) && !is_inactive_policy(node)) || from_overlays.contains(name_of(node));
   });
 }
 
 void admit_scrapers(const Platform& platform, RenderedServers& servers, Graph& graph) {
   for (Node& policy : graph.nodes) {
-    if (!is_generated_policy(policy)) continue;
+    if (!is_generated_policy(policy) || is_inactive_policy(policy)) continue;
     const std::vector<const Node*> workloads = servers.workloads_of(policy.origin, policy.component);
     if (workloads.empty()) continue;
     for (const auto& [number, kind] : metrics_ports(*workloads.front(), servers)) {

@@ -49,61 +49,17 @@ bool has_source_ranges(const Value& service) {
   return !ranges.empty() && std::ranges::all_of(ranges, is_particular_network);
 }
 
-// The pods of one workload, with the ingress rules of all NetworkPolicies that select them.
-struct ExposedPods {
-  Value workload;
-  Value::List ingress;
-
-  // Returns the number of a port that is given by number or by name, or 0 if no container has that name.
-  [[nodiscard]] std::int64_t number_of(const Value& port) const {
-    if (port.kind() == Kind::integer) return port.integer();
-    for (const std::string_view list : {"containers", "initContainers"}) {
-      for (const Value& container : items(at(workload, {"spec", "template", "spec", list}))) {
-        for (const Value& declared : items(at(container, "ports"))) {
-          if (at(declared, "name") == port) return integer_at(declared, {"containerPort"});
-        }
+// Returns the number of a port that is given by number or by name, or 0 if no container has that name.
+std::int64_t pod_port_number(const Value& workload, const Value& port) {
+  if (port.kind() == Kind::integer) return port.integer();
+  for (const std::string_view list : {"containers", "initContainers"}) {
+    for (const Value& container : items(at(workload, {"spec", "template", "spec", list}))) {
+      for (const Value& declared : items(at(container, "ports"))) {
+        if (at(declared, "name") == port) return integer_at(declared, {"containerPort"});
       }
     }
-    return 0;
   }
-
-  [[nodiscard]] bool opens(const Value& rule, std::int64_t port) const {
-    const auto includes_port = [&](const Value& entry) {
-      if (at(entry, "port").is_null()) return true;
-      const std::int64_t first = number_of(at(entry, "port"));
-      return first <= port && port <= std::max(first, integer_at(entry, {"endPort"}));
-    };
-    return at(rule, "ports").empty() || std::ranges::any_of(items(at(rule, "ports")), includes_port);
-  }
-
-  // Policies that list only pods say nothing about the network from which the external clients come.
-  [[nodiscard]] bool admits_only_particular_networks(std::int64_t port) const {
-    bool has_network = false;
-    for (const Value& rule : ingress) {
-      if (!opens(rule, port)) continue;
-      if (at(rule, "from").empty()) return false;
-      for (const Value& peer : items(at(rule, "from"))) {
-        const Value* block = peer.find("ipBlock");
-        if (block != nullptr && !is_particular_network(block->text_at("cidr"))) return false;
-        has_network = has_network || block != nullptr;
-      }
-    }
-    return has_network;
-  }
-};
-
-std::map<const Node*, ExposedPods> ingress_by_workload(const Graph& graph, const PodIndex& pods) {
-  std::map<const Node*, ExposedPods> out;
-  for (const Node& node : graph.nodes) {
-    if (node.role != Role::network_policy || kube::api_version(node.object) != "networking.k8s.io/v1") continue;
-    const Value policy = tree_of(node);
-    const Value::List& types = items(at(policy, {"spec", "policyTypes"}));
-    if (!types.empty() && std::ranges::count(types, Value("Ingress")) == 0) continue;
-    for (const Node* workload : pods.selected_by(policy)) {
-      for (const Value& rule : items(at(policy, {"spec", "ingress"}))) out[workload].ingress.push_back(rule);
-    }
-  }
-  return out;
+  return 0;
 }
 
 bool runs_component(const Node& workload) {
@@ -116,7 +72,7 @@ bool runs_component(const Node& workload) {
 std::vector<Exposure> exposures_of(const Graph& graph) {
   if (std::ranges::none_of(graph.nodes, is_external_service)) return {};
   const PodIndex index(graph);
-  std::map<const Node*, ExposedPods> by_workload = ingress_by_workload(graph, index);
+  std::map<const Node*, Value> trees;
   std::vector<Exposure> out;
   for (const Node& node : graph.nodes) {
     if (!is_external_service(node)) continue;
@@ -125,13 +81,13 @@ std::vector<Exposure> exposures_of(const Graph& graph) {
     if (!at(service, {"spec", "selector"}).empty()) service.find("spec")->find("selector")->erase("apps.kubernetes.io/pod-index");
     for (const Node* workload : index.selected_by(service)) {
       if (!runs_component(*workload)) continue;
-      ExposedPods& pods = by_workload[workload];
-      if (pods.workload.is_null()) pods.workload = tree_of(*workload);
+      Value& tree = trees[workload];
+      if (tree.is_null()) tree = tree_of(*workload);
       for (const Value& entry : items(at(service, {"spec", "ports"}))) {
         const Value& target = at(entry, "targetPort");
         const bool has_target = !target.is_null() && target != Value(std::int64_t{0}) && target != Value("");
-        const std::int64_t port = pods.number_of(has_target ? target : at(entry, "port"));
-        if (port != 0) out.push_back({&node, workload, port, has_source_ranges(service) || pods.admits_only_particular_networks(port)});
+        const std::int64_t port = pod_port_number(tree, has_target ? target : at(entry, "port"));
+        if (port != 0) out.push_back({&node, workload, port, has_source_ranges(service)});
       }
     }
   }

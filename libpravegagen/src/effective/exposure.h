@@ -11,8 +11,10 @@ namespace pvg::effective {
 struct Exposure {
   const Node* service;
   const Node* workload;
-  std::int64_t port;   // The port of the pods.
-  bool is_restricted;  // Source ranges or NetworkPolicies limit the clients to the addresses of a particular network.
+  std::int64_t port;  // The port of the pods.
+  // Source ranges limit the clients to a particular network. A NetworkPolicy does not count: it might not be enforced, and a node or a
+  // proxy can replace the source address.
+  bool is_restricted;
 };
 
 // A Service is external if its type is LoadBalancer or NodePort, or if it has externalIPs.

@@ -161,6 +161,15 @@ class GraphRules {
     const std::string target = flow.to != nullptr ? node_title(*flow.to) : std::string(purpose_text(flow.connection.purpose));
     const std::string message =
         concat({node_title(*blocked.policy), " blocks the connections from ", node_title(*flow.from), " to ", target, port});
+    if (const Node* server = blocked.on_host_network; server != nullptr && blocked.policy->overlaid.is_null()) {
+      if (!on_host_network_.insert(server).second) return;
+      detail::Findings findings(*server, mode_, diagnostics_);
+      return findings.error(
+          Code::unlisted_nodes, findings.path_to_key("hostNetwork"),
+          concat({"with hostNetwork, the pods of ", node_title(*server), " have the addresses of their nodes, so ", message}),
+          "set spec.networkPolicy.nodes in the RenderConfig to the address ranges of your nodes, such as [10.0.0.0/16]; or remove "
+          "hostNetwork");
+    }
     if (blocked.policy->overlaid.is_null()) {
       return warn(*flow.from, Code::blocked_connection, message + ", unless both are applied to the same namespace",
                   "set metadata.namespace, or pass --namespace");
@@ -336,6 +345,7 @@ class GraphRules {
   Diagnostics& diagnostics_;
   std::set<const Document*> exposed_;
   std::set<const Document*> with_blocked_mesh_;
+  std::set<const Node*> on_host_network_;
   std::map<const Document*, const Node*> autoscalers_;  // Those of the segment stores.
   std::map<std::string, std::map<std::string_view, const Node*>> by_name_;
 };

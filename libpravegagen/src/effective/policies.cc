@@ -4,9 +4,11 @@
 
 #include "components/components.h"
 #include "model/placement.h"
+#include "program/address.h"
 #include "resolve/network.h"
 #include "resources/object_names.h"
 #include "resources/ports.h"
+#include "resources/spec_access.h"
 #include "text/kubernetes_names.h"
 
 namespace pvg::effective {
@@ -21,15 +23,24 @@ const Value& policy_spec(const Node& policy) {
   return policy.overlaid.is_null() ? std::get<kube::OtherObject>(policy.object).spec : at(policy.overlaid, "spec");
 }
 
+// Only a pod template or an overlay can set this field.
+bool uses_host_network(const Node& workload) {
+  const kube::PodTemplate* pod = pod_template_of(workload);
+  const Value& written = workload.overlaid.is_null() && pod != nullptr ? pod->merged : at(workload.overlaid, {"spec", "template"});
+  return at(written, {"spec", "hostNetwork"}) == Value(true);
+}
+
 // One direction of a flow, as the policies of the pod at that end see it.
 class FlowEnd {
  public:
-  FlowEnd(const Flow& flow, bool is_ingress, const PodIndex& pods)
+  FlowEnd(const Flow& flow, bool is_ingress, const PodIndex& pods, const std::optional<TextList>& nodes)
       : connection_(flow.connection),
         is_ingress_(is_ingress),
         peer_(is_ingress ? flow.from : flow.to),
         here_(namespace_of(is_ingress ? *flow.to : *flow.from)),
-        pods_(pods) {
+        pods_(pods),
+        nodes_(nodes),
+        has_node_address_(peer_ != nullptr && uses_host_network(*peer_) && (!nodes || !nodes->empty())) {
     if (peer_ != nullptr) {
       // A server without a namespace has a short address, which works only in the namespace of its client.
       there_ = namespace_of(*flow.to).empty() && !is_ingress ? here_ : namespace_of(*peer_);
@@ -57,7 +68,11 @@ class FlowEnd {
   }
 
   // A rule cannot name the namespace of a client that has none.
-  [[nodiscard]] bool can_be_allowed() const { return peer_ == nullptr || here_.empty() || there_ != ""; }
+  [[nodiscard]] bool can_be_allowed() const {
+    return has_node_address_ ? nodes_.has_value() : peer_ == nullptr || here_.empty() || there_ != "";
+  }
+
+  [[nodiscard]] const Node* peer_without_addresses() const { return has_node_address_ && !nodes_ ? peer_ : nullptr; }
 
   void allow_in(Node& policy, const std::vector<NetworkPortModel>& tunnels) const {
     if (!is_allowed_by(policy)) {
@@ -98,7 +113,7 @@ class FlowEnd {
 
   [[nodiscard]] bool has_peer(const Value& peer, bool is_trusted) const {
     if (peer.find("ipBlock") != nullptr || connection_.purpose == Purpose::dns) return is_trusted;
-    if (!there_ || !has_namespace(at(peer, "namespaceSelector"), *there_, is_trusted)) return false;
+    if (has_node_address_ || !there_ || !has_namespace(at(peer, "namespaceSelector"), *there_, is_trusted)) return false;
     if (peer_ == nullptr) return is_trusted;
     const Value& selector = at(peer, "podSelector");
     return selector.is_null() || placement::selects(selector, pods_.labels_of(*peer_));
@@ -112,10 +127,13 @@ class FlowEnd {
   [[nodiscard]] std::vector<NetworkPeerModel> peers() const {
     if (peer_ == nullptr) return {};
     TextMap labels;
-    for (const std::string_view key : {"app", "app.kubernetes.io/name", "bookkeeper_cluster", "component", "pravega_cluster"}) {
+    for (const std::string_view key : {"app", "app.kubernetes.io/name", "component", "pravega_cluster"}) {
       if (const std::string_view value = pods_.labels_of(*peer_).text_at(key); !value.empty()) labels.set(key, value);
     }
     std::vector<NetworkPeerModel> out = {peer_with(std::move(labels))};
+    if (has_node_address_) {
+      for (const std::string& range : value_or_empty(nodes_)) out.push_back({"", false, {}, normal_cidr(range)});
+    }
     const auto add_job = [&](std::string_view job) { out.push_back(peer_with({{"app.kubernetes.io/component", job}})); };
     const bool is_for_zookeeper = is_ingress_ && connection_.purpose == Purpose::zookeeper;
     if (is_ingress_ && peer_->component == Component::bookie) add_job(names::kBookieDecommissionJob);
@@ -135,6 +153,8 @@ class FlowEnd {
   const std::string& here_;
   std::optional<std::string> there_;  // The namespace of the peer. It is not set for a host that cannot be a Service.
   const PodIndex& pods_;
+  const std::optional<TextList>& nodes_;
+  bool has_node_address_;  // Most network plugins do not apply a podSelector to a pod on the host network.
 };
 
 // Returns the policies that select the pods of each workload.
@@ -167,6 +187,10 @@ const Node* admit(const FlowEnd& end, const std::vector<Node*>& policies, const 
 
 }  // namespace
 
+bool is_inactive_policy(const Node& policy) {
+  return policy.role == Role::network_policy && at(policy_spec(policy), "podSelector") == at(inactive_policy_spec(), "podSelector");
+}
+
 void add_rule(const NetworkRuleModel& rule, std::string_view list, Node& policy) {
   Value written = policy_rule(rule, list == "ingress" ? "from" : "to");
   Value& spec = std::get<kube::OtherObject>(policy.object).spec;
@@ -185,9 +209,12 @@ std::vector<BlockedFlow> admit_flows(const std::vector<Flow>& flows, const PodIn
       out.push_back({flow, nullptr});
       continue;
     }
-    if (const Node* policy = admit({flow, false, pods}, policies[flow.from], tunnels)) out.push_back({flow, policy, false});
-    if (flow.to == nullptr) continue;
-    if (const Node* policy = admit({flow, true, pods}, policies[flow.to], tunnels)) out.push_back({flow, policy, true});
+    for (const bool is_ingress : {false, true}) {
+      if (is_ingress && flow.to == nullptr) continue;
+      const FlowEnd end(flow, is_ingress, pods, platform.node_ranges);
+      if (const Node* policy = admit(end, policies[is_ingress ? flow.to : flow.from], tunnels))
+        out.push_back({flow, policy, is_ingress, end.peer_without_addresses()});
+    }
   }
   return out;
 }

@@ -13,7 +13,11 @@ struct BlockedFlow {
   Flow flow;
   const Node* policy;  // It is null if the Service lacks the port.
   bool is_ingress = false;
+  const Node* on_host_network = nullptr;  // It is set if the policy lacks the addresses of the nodes of this workload.
 };
+
+// Whether the policy is generated with inactive_policy_spec().
+[[nodiscard]] bool is_inactive_policy(const Node& policy);
 
 // Appends a rule to the list `ingress` or `egress` of a generated policy, unless the list already covers it.
 void add_rule(const NetworkRuleModel& rule, std::string_view list, Node& policy);

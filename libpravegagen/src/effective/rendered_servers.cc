@@ -72,6 +72,7 @@ EffectiveSettings typed_values(const ServerConfig& server) {
   out.heap = server.memory.heap;
   out.memory_limit = server.memory_limit;
   out.has_tls = server.tls;
+  out.has_authentication = server.authentication;
   if (server.ensemble.written.origin.kind != Origin::Kind::image)
     out.ledger_ensemble = server.component == Component::segment_store ? server.text(kLedgerEnsembleOption) : server.ensemble.written.value;
   if (server.unread.empty() || server.component != Component::bookie) out.ledger_path = server.ledger_path.value;

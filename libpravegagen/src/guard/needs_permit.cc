@@ -7,6 +7,7 @@
 #include "guard/policies.h"
 #include "guard/settings.h"
 #include "live/views.h"
+#include "model/labels.h"
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
 #include "text/trim.h"
@@ -103,10 +104,19 @@ bool needs_permit(Component component, const Value& before, const Value& after) 
       return applies && changes_guarded_setting(one, before, after);
     });
   }
+  if (after.text_at("kind") == ObjectKind::service) {
+    const auto gains = [&](std::string_view part, std::string_view map, std::string_view label) {
+      return at(before, {part, map, label}).is_null() && !at(after, {part, map, label}).is_null();
+    };
+    return gains("metadata", "labels", labels::kDefaultClients) || gains("spec", "selector", labels::kExternalAccess);
+  }
   const GuardedWorkload was = guarded_workload(WorkloadView(before));
   const GuardedWorkload is = guarded_workload(WorkloadView(after));
   const bool is_downgrade = !was.version.empty() && !is.version.empty() && is_version_below(is.version, was.version);
-  return is_downgrade || was.fixed != is.fixed || !std::ranges::includes(is.data_mounts, was.data_mounts);
+  const auto has_agent = [](const Value& workload) { return effective::has_agent(at(workload, {"spec", "template", "spec"})); };
+  const bool rolls_out_agent =
+      component == Component::segment_store && !has_agent(before) && has_agent(after) && !WorkloadView(after).updates_on_delete();
+  return is_downgrade || rolls_out_agent || was.fixed != is.fixed || !std::ranges::includes(is.data_mounts, was.data_mounts);
 }
 
 }  // namespace pvg::guard

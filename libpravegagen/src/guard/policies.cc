@@ -171,6 +171,15 @@ constexpr std::string_view kWorkloadRules = R"yaml(  matchConstraints:
       'a downgrade from ' + variables.versions[0].join('.') + ' to ' + variables.versions[1].join('.') +
       ' is not supported, because the older version might not read the data. Restore the version, or see `pravegagen guard --help`'
     reason: Forbidden
+  # A plan sets the strategy OnDelete, and then stops the segment stores together.
+  - expression: >-
+      variables.servers[0].all(c, c.name != 'pravega-segmentstore') || oldObject.spec.replicas < 2 ||
+      dyn(object.spec).?updateStrategy.?type.orValue('') == 'OnDelete' ||
+      [oldObject, object].map(o, o.spec.template.spec.?volumes.orValue([]).exists(v, v.name == 'pravega-agent')) != [false, true]
+    message: >-
+      this rolling update can pause reads and writes for hours, because segment containers move to segment stores without the agent.
+      Run `pravegagen apply FILE`, which restarts all segment stores together
+    reason: Forbidden
   - expression: variables.claims[0] == variables.claims[1]
     message: >-
       long-term storage cannot change to another volume, because the existing data is not moved.
@@ -247,6 +256,77 @@ constexpr std::string_view kConfigRules = R"yaml(  matchConstraints:
       'BK_useHostNameAsBookieID' in oldObject.data && oldObject.metadata.name.endsWith('-bookie')))
 )yaml";
 
+constexpr std::string_view kListClients = R"yaml(    message: >-
+      without authentication, the default NetworkPolicies would cut off the clients of this running cluster in other namespaces.
+      Set spec.networkPolicy.clients in the RenderConfig, for example to `[{podSelector: {}}]` for this namespace
+    reason: Forbidden
+)yaml";
+
+constexpr std::string_view kServiceRules = R"yaml(  matchConstraints:
+    resourceRules:
+    - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [services]}
+  variables:
+  - name: hasDefaultClients
+    expression: >-
+      [oldObject, object].map(o, o.metadata.?labels[?'pravegagen.io/default-clients'].hasValue())
+  - name: selectsLabel
+    expression: >-
+      [oldObject, object].map(o, o.spec.?selector[?'pravegagen.io/external-access'].hasValue())
+  validations:
+  - expression: variables.hasDefaultClients != [false, true]
+$listClients  - expression: variables.selectsLabel != [false, true]
+    message: >-
+      the running pods lack the label that this Service would select, so external clients could not reach them until they have restarted.
+      Run `pravegagen apply FILE`, which updates the pods first
+    reason: Forbidden
+  matchConditions:
+)yaml";
+
+// The parameters are the Services without the label. Such a Service shows that the cluster is not new, and kServiceRules keeps a plain
+// apply from labeling it.
+constexpr std::string_view kClientsPolicy = R"yaml(---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: pravegagen-guard-clients
+spec:
+  failurePolicy: Fail
+  paramKind: {apiVersion: v1, kind: Service}
+  matchConstraints:
+    objectSelector:
+      matchExpressions:
+      - {key: pravegagen.io/default-clients, operator: Exists}
+    resourceRules:
+    - {apiGroups: [networking.k8s.io], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [networkpolicies]}
+  matchConditions:
+  - name: has-no-owner
+    expression: '!has(object.metadata.ownerReferences)'
+  variables:
+  # The first rule admits the clients.
+  - name: wasOpen
+    expression: >-
+      oldObject == null || has(oldObject.spec.ingress) && [dyn(oldObject.spec.ingress[0])].all(rule, !has(rule.from) ||
+      rule.from.exists(peer, peer.?ipBlock.?cidr.orValue('').endsWith('/0') ||
+      has(peer.namespaceSelector) && size(peer.namespaceSelector) == 0 && size(peer.?podSelector.orValue({})) == 0))
+  validations:
+  - expression: >-
+      object.metadata.?labels[?'pravegagen.io/default-clients'].orValue('') != params.metadata.name || !variables.wasOpen
+$listClients---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: pravegagen-guard-clients
+spec:
+  policyName: pravegagen-guard-clients
+  validationActions: [Deny]
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector:
+      matchExpressions:
+      - {key: pravega_cluster, operator: Exists}
+      - {key: pravegagen.io/default-clients, operator: DoesNotExist}
+)yaml";
+
 // A permit counts only in the update that sets it, so a forgotten one has no effect.
 constexpr std::string_view kCommonConditions = R"yaml(  - name: has-no-owner
     expression: '!has(oldObject.metadata.ownerReferences) && !has(object.metadata.ownerReferences)'
@@ -280,6 +360,8 @@ std::string policies() {
   }
   const std::string config = with_operand(kConfigRules, "$settings", join(rows, ",\n      "));
   return with_operand(kReplicaPolicy, "$keepsQuorum", kEnsembleSize.guard_rule("variables.current", "variables.desired")) +
+         with_operand(kClientsPolicy, "$listClients", kListClients) +
+         bound_policy("pravegagen-guard-services", with_operand(kServiceRules, "$listClients", kListClients)) +
          bound_policy("pravegagen-guard-workloads",
                       with_operand(kWorkloadRules, "$names", concat({"['", join(names, "',\n      '"), "']"}))) +
          bound_policy("pravegagen-guard-settings", with_operand(config, "$isUnsafe", join(unsafe, " ||\n      ")));

@@ -212,7 +212,8 @@ constexpr DeltaRow kRows[] = {
      "starts a controller or segment store only if its settings and long-term storage match the cluster's identity in ZooKeeper",
      "with another container count, an empty volume or the storage of another cluster, Pravega starts and then loses data", kProcesses,
      "0.3"},
-    {"D51", "NetworkPolicy", "+", "admits only the servers of the input to ZooKeeper and the bookies",
+    {"D51", "NetworkPolicy", "+",
+     "admits only the servers of the input to ZooKeeper and the bookies, and only its own namespace to Pravega without authentication",
      "these servers do not authenticate their clients, so any pod could read and delete the data", kApi, "0.3"},
 };
 

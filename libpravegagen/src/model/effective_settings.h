@@ -23,6 +23,7 @@ struct EffectiveSettings {
   std::optional<std::int64_t> heap;
   std::optional<std::int64_t> memory_limit;
   bool has_tls = false;
+  bool has_authentication = false;
   bool exports_prometheus = false;  // Bookies and controllers.
   std::string ledger_path;          // Bookies and segment stores. It is empty if it depends on an object outside the input.
   std::string ledger_ensemble;      // The ZooKeeper address for that path. It is empty if it is not known.

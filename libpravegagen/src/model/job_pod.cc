@@ -141,9 +141,10 @@ Value job_pod(const Value& server_template, JobRole role, const Value& container
 
   Value spec;
   if (role != JobRole::daemon) spec.set("restartPolicy", "Never");
+  // On the host network, NetworkPolicies could not admit the pod by its labels, and its ports would conflict with those of a server.
   copy_members_except(server_spec,
-                      {"affinity", "containers", "hostname", "readinessGates", "restartPolicy", "setHostnameAsFQDN", "subdomain",
-                       "terminationGracePeriodSeconds", "topologySpreadConstraints"},
+                      {"affinity", "containers", "hostNetwork", "hostname", "readinessGates", "restartPolicy", "setHostnameAsFQDN",
+                       "subdomain", "terminationGracePeriodSeconds", "topologySpreadConstraints"},
                       spec);
   if (Value nodes = job_node_affinity(at(server_spec, {"affinity", "nodeAffinity"})); !nodes.empty()) {
     spec.set("affinity", Value::map({{"nodeAffinity", std::move(nodes)}}));

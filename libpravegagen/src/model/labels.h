@@ -26,6 +26,10 @@ inline constexpr std::string_view kEnabled = "enabled";
 // it removes the label, so that the Service reaches no pod.
 void bind_to_external_access(ExternalServiceModel& service, WorkloadModel& workload);
 
+// A NetworkPolicy has this label if it admits only its own namespace because the input lists no clients. The value is the name of the
+// servers' Service, which has the label too. A Service without it therefore belongs to servers that can have clients in any namespace.
+inline constexpr std::string_view kDefaultClients = "pravegagen.io/default-clients";
+
 // The one pod of a StatefulSet.
 [[nodiscard]] TextMap one_pod(std::string_view pod_name);
 

@@ -157,6 +157,7 @@ struct NetworkPolicyModel {
   std::string name;
   std::vector<NetworkRuleModel> ingress;
   std::vector<NetworkRuleModel> egress;
+  bool is_inactive = false;  // See inactive_policy_spec().
 };
 
 struct ConfigModel {

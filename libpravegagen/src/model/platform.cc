@@ -113,6 +113,7 @@ Platform resolve_platform(const RenderConfigSpec& spec) {
     if (const std::optional<std::string>& mesh = spec.network_policy->mesh) platform.mesh = mesh == "istio" ? Mesh::istio : Mesh::linkerd;
     platform.client_peers = spec.network_policy->clients;
     platform.metrics_peers = spec.network_policy->metrics;
+    platform.node_ranges = spec.network_policy->nodes;
     for (const std::string& text : spec.network_policy->api_server.value_or(TextList{})) {
       if (auto range = parse_address_range(text)) platform.api_server.push_back(std::move(*range));
     }

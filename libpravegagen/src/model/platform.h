@@ -93,9 +93,12 @@ struct Platform {
   std::vector<AddressRange> api_server;
   std::optional<std::vector<NetworkPolicyPeer>> client_peers;
   std::optional<std::vector<NetworkPolicyPeer>> metrics_peers;
+  std::optional<TextList> node_ranges;
   MonitoringFlags monitoring;
 
   [[nodiscard]] bool has(Feature feature) const;
+  // Whether ZooKeeper, the bookies and the objects that they need get an annotation against pruning.
+  [[nodiscard]] bool protects_servers() const { return tool == Tool::argocd || tool == Tool::flux; }
   // Whether every one of so many replicas can have a node of its own; true when the nodes are not declared.
   [[nodiscard]] bool has_nodes_for(std::int32_t replicas) const { return !nodes || *nodes >= replicas; }
 };

@@ -80,7 +80,8 @@ bool select_kin(Value& part, const std::string& here, const Kin& kin) {
   if (labels == nullptr) return found;
   const std::string elsewhere(at(part, {"namespaceSelector", "matchLabels"}).text_at("kubernetes.io/metadata.name"));
   const auto names = kin.find({elsewhere.empty() ? here : elsewhere, std::string(labels->text_at(kClusterLabel))});
-  if (names == kin.end()) return found;
+  // The live policy of an earlier release can lack a peer that selects all bookies.
+  if (names == kin.end()) return found || (labels->text_at("component") == "bookie" && labels->find(kClusterLabel) == nullptr);
   labels->erase(kClusterLabel);
   const Value any = Value::map({{"key", kClusterLabel}, {"operator", "In"}, {"values", Value(names->second)}});
   part.find("podSelector")->set("matchExpressions", Value::list({any}));

@@ -52,7 +52,10 @@ bool policy_admits(const ComparedObject& policy, const ComparedObject& user, con
     const bool is_one_number = at(one, "port").kind() == Kind::integer && one.find("endPort") == nullptr;
     return !is_one_number || std::to_string(integer_at(one, {"port"})) == port;
   };
+  const Value& pod = user.kind == ObjectKind::pod ? user.tree : WorkloadView(user).pod_template().tree();
   const auto selects_user = [&](const Value& peer) {
+    // The plan does not read the addresses of the nodes, so it trusts any range.
+    if (at(pod, {"spec", "hostNetwork"}) == Value(true)) return peer.find("ipBlock") != nullptr;
     const Value& namespaces = at(peer, "namespaceSelector");
     const bool has_namespace = namespaces.is_null() ? user.namespace_ == policy.namespace_ : selects_namespace(namespaces, user.namespace_);
     const Value& pods = at(peer, "podSelector");
@@ -96,7 +99,7 @@ std::vector<ComparedObject> first_policies(const RolloutInput& input) {
   if (input.state.empty() || input.before.empty()) return out;
   const ObjectIndex after(input.after);
   for (const ObjectDifference& difference : input.differences) {
-    if (difference.kind != ChangeKind::added || difference.object.kind != ObjectKind::network_policy) continue;
+    if (difference.kind == ChangeKind::removed || difference.object.kind != ObjectKind::network_policy) continue;
     const ComparedObject& policy = *after.find(difference.object);
     const bool is_internal = policy.node->component == Component::zookeeper || policy.node->component == Component::bookie;
     const ComparedObject* servers = is_internal ? running_servers(policy, input) : nullptr;
@@ -122,7 +125,8 @@ void check_first_policies(const std::vector<ComparedObject>& policies, const Rol
         {Risk::forbidden, Code::blocked_user, concat({cluster_of(servers).kind, "/", cluster_of(servers).name}),
          is_ensemble ? "spec.networkPolicyPeers" : "",
          concat({"the new ", title_of(policy), " would block these users, which are not in the input: ", join(users, ", ")}),
-         concat({is_ensemble ? "select their pods in spec.networkPolicyPeers" : "add their custom resources to the input",
+         concat({is_ensemble ? "select their pods in spec.networkPolicyPeers (with hostNetwork, their nodes)"
+                             : "add their custom resources to the input",
                  ", or admit them in your own NetworkPolicy first, or set spec.networkPolicy.enabled to false in the RenderConfig"})});
   }
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "catalog/bookie_directories.h"
+#include "change/client_rules.h"
 #include "change/volumes.h"
 #include "compare/fixed_fields.h"
 #include "compare/object_shapes.h"
@@ -151,7 +152,7 @@ Stage early_repair_stage(const Group& group, const LiveState& live, Stage stage)
 
 // Returns whether the change is that of a Service whose selector gains the label, in a group that replaces its pods.
 bool awaits_labeled_pods(const Change& change, const Group& group) {
-  return !group.workloads.empty() && gains_external_label(change.before, *change.after);
+  return !group.workloads.empty() && change::gains_external_label(change.before, *change.after);
 }
 
 // Returns the new manifest of such a Service with its previous selector, or nullopt if nothing else changes.

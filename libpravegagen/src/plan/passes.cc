@@ -41,11 +41,9 @@ void append_moved(std::vector<T>& more, std::vector<T>& list) {
 }
 
 void create_stages(Draft& plan) {
-  const auto adds_or_removes_policy = [](const ObjectDifference& one) {
-    return one.kind != ChangeKind::changed && one.object.kind == ObjectKind::network_policy;
-  };
+  const auto is_of_policy = [](const ObjectDifference& one) { return one.object.kind == ObjectKind::network_policy; };
   std::optional<RolloutInput> rest;
-  if (!plan.objects.before.empty() && std::ranges::any_of(plan.objects.differences, adds_or_removes_policy)) {
+  if (!plan.objects.before.empty() && std::ranges::any_of(plan.objects.differences, is_of_policy)) {
     plan.first_policies = first_policies(plan.objects);
     plan.policy_deletions = delete_policies_first(rest.emplace(plan.objects));
     plan.postponed_policies = postpone_first_policies(plan.first_policies, plan.input.metadata(), plan.input.platform, *rest);

@@ -9,11 +9,9 @@
 #include "compare/workload_change.h"
 #include "live/ownership.h"
 #include "live/views.h"
-#include "model/labels.h"
 #include "operations/steps.h"
 #include "plan/references.h"
 #include "plan/rollout_state.h"
-#include "plan/workload_steps.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
 
@@ -26,13 +24,20 @@ Diagnostic omission(const ComparedObject& object, std::string message) {
                        "run `pravegagen apply`, or use the operator or the Argo CD hook");
 }
 
-// Kubernetes replaces the pods of a held StatefulSet itself, unless they need new PVCs.
-bool is_extra_step(const Action& action, const ComparedObject* before, const ComparedObject& after) {
+// Returns the consequence of omitting the step, or an empty text if Kubernetes takes that step itself. It replaces the pods of a held
+// StatefulSet, unless they need new PVCs.
+std::string_view omission_effect(const Action& action, const ComparedObject* before, const ComparedObject& after) {
   const Stops& stops = action.stops;
-  if (action.is<op::ReplacePods>())
-    return WorkloadView(after).updates_on_delete() || (before != nullptr && claim_templates(*before) != claim_templates(after));
-  const bool removes_several = stops.pods == Pods::surplus && stops.shrinks() && *stops.from - *stops.to > 1;
-  return stops.replaces_in_turn() || removes_several;
+  constexpr std::string_view kOutdated = "the running pods keep their previous configuration";
+  const auto* deletion = std::get_if<op::DeleteBrokenPods>(&action.operation);
+  if (deletion != nullptr && deletion->includes_ready) return "";  // A change rule reports the joint restart.
+  if (action.is<op::ReplacePods>()) {
+    const bool needs_claims = before != nullptr && claim_templates(*before) != claim_templates(after);
+    return WorkloadView(after).updates_on_delete() || needs_claims ? kOutdated : "";
+  }
+  if (stops.pods == Pods::surplus && stops.shrinks() && *stops.from - *stops.to > 1)
+    return "several pods stop at the same time, and their clients wait longer";
+  return stops.replaces_in_turn() ? kOutdated : "";
 }
 
 // Returns an empty text for an object that does no harm.
@@ -59,14 +64,6 @@ ClusterName owner_of_manifest(const ComparedObject& object, const RolloutInput& 
     return one.kind == marked.kind && one.name == marked.name && object.namespace_.empty() && object.name.starts_with(one.namespace_ + "-");
   });
   return found == clusters.end() ? marked : *found;
-}
-
-std::string label_command(const ComparedObject& workload) {
-  std::vector<std::string> selector;
-  for (const Member& label : members(WorkloadView(workload).selector()))
-    selector.push_back(concat({label.key, "=", label.value.is_string() ? label.value.string() : ""}));
-  const std::string scope = workload.namespace_.empty() ? "" : " -n " + workload.namespace_;
-  return concat({"kubectl", scope, " label pods -l ", join(selector, ","), " ", labels::kExternalAccess, "=", labels::kEnabled});
 }
 
 }  // namespace
@@ -106,7 +103,10 @@ void report_remaining_objects(const RolloutInput& input, Tool tool, Diagnostics&
   }
 }
 
-std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool tool) {
+void report_omitted_steps(const RolloutInput& input, Tool tool, const std::set<ClusterName>& reported, Diagnostics& diagnostics) {
+  const auto report = [&](const ComparedObject& object, std::string message) {
+    if (!reported.contains(cluster_of(object))) diagnostics.add(omission(object, std::move(message)));
+  };
   const ObjectIndex before(input.before);
   const ObjectIndex after(input.after);
   std::map<const ComparedObject*, bool> restarts;
@@ -115,42 +115,29 @@ std::optional<Diagnostic> omitted_by_plain_apply(const RolloutInput& input, Tool
     restarts[object] = is_workload(difference.object) && changes_field(difference, "spec.template");
     constexpr std::string_view kDelay = "BK_lostBookieRecoveryDelay";
     if (changes_field(difference, concat({"data.", kDelay})) && !at(object->tree, {"data", kDelay}).is_null())
-      return omission(*object, "a new lostBookieRecoveryDelay has no effect without a plan, because BookKeeper keeps it in ZooKeeper");
+      report(*object, "a new lostBookieRecoveryDelay has no effect without a plan, because BookKeeper keeps it in ZooKeeper");
   }
   const bool has_order = tool == Tool::argocd || tool == Tool::kpt;
   std::map<std::string, const ComparedObject*> latest;  // The workload that has restarted last, by namespace.
+  std::set<const ComparedObject*> with_omitted_step;
   Stages plan = rollout(input).stages;
   for (Stage& stage : plan.stages) {
     for (const Action* step : stage.steps()) {
       const Action& action = *step;
       const ComparedObject* object = after.find(action.object);
       if (object == nullptr) continue;
-      if (is_extra_step(action, before.find(*object), *object))
-        return omission(*object, "a plain apply omits this step of the plan: " + action.what);
+      const std::string_view effect = omission_effect(action, before.find(*object), *object);
+      if (!effect.empty() && with_omitted_step.insert(object).second)
+        report(*object, concat({"a plain apply omits this step of the plan: ", action.what, "; as a result, ", effect}));
       if (!action.is<op::Change>() || !std::exchange(restarts[object], false)) continue;
       if (object->node->component == Component::auto_recovery) continue;  // No client depends on it.
       const ComparedObject* first = std::exchange(latest[object->namespace_], object);
       if (first == nullptr || first->node->component == object->node->component) continue;
       if (has_order && first->node->component < object->node->component) continue;
-      return omission(*object, concat({title_of(*first), " should restart before ", title_of(*object), ", but a plain apply restarts them ",
-                                       has_order ? "in the opposite order" : "at the same time"}));
+      report(*object,
+             concat({title_of(*first), " should restart before ", title_of(*object), ", but a plain apply restarts them ",
+                     has_order ? "in the opposite order" : "at the same time", ", so clients can fail until both have restarted"}));
     }
-  }
-  return std::nullopt;
-}
-
-void report_unlabeled_pods(const RolloutInput& input, Diagnostics& diagnostics) {
-  const ObjectIndex before(input.before);
-  std::set<std::pair<const Document*, Component>> affected;
-  for (const ComparedObject& object : input.after) {
-    if (gains_external_label(before.find(object), object)) affected.emplace(object.node->origin, object.node->component);
-  }
-  for (const ComparedObject& workload : input.after) {
-    if (workload.node->role != Role::workload || !affected.contains({workload.node->origin, workload.node->component})) continue;
-    diagnostics.add(diagnostic_at(*workload.node->origin, Severity::warning, Code::omitted_step, {"metadata", "name"},
-                                  concat({"after a plain apply, external clients cannot reach the pods of ", title_of(workload),
-                                          " until they have restarted, because the external Services select a new pod label"}),
-                                  concat({"run `pravegagen apply`; or, before a plain apply, run `", label_command(workload), "`"})));
   }
 }
 

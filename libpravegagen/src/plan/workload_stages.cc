@@ -1,12 +1,12 @@
 // Plans the creation, the update and the scale-down of one workload.
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "change/client_rules.h"
 #include "change/findings.h"
 #include "change/servers.h"
 #include "change/volumes.h"
@@ -120,24 +120,13 @@ bool repels_new_pods(const ComparedObject& before, const ComparedObject& after, 
   return (!old.empty() && !(old == wanted)) || (first != nullptr && wanted.empty() && !rules(first->tree).empty());
 }
 
-// Segment stores without the agent need 11 requests to long-term storage for each ledger that a segment container has written since its
-// last start (java/JournalScan.java). A rolling update would move the containers to such stores, and each move can take hours.
-
-bool mounts_agent(const Value& pod) { return effective::has_agent(at(pod, "spec")); }
-
-// The agent lists only these types of storage (java/ContainerFiles.java), and the rolling layout has no journals.
-bool skips_epochs(const ComparedObject& stores, const RolloutState& state) {
-  constexpr auto kListed = std::to_array<std::string_view>({"FILESYSTEM", "HDFS", "S3", "EXTENDEDS3", "AZURE", "GCP"});
-  if (!mounts_agent(WorkloadView(stores).pod_template().tree())) return false;
-  const effective::ServerConfig config = change::server_config(stores, {&state.after});
-  return std::ranges::count(kListed, config.storage.type) > 0 && config.text(effective::kStorageLayoutOption) != effective::kRollingStorage;
-}
-
-// After an interrupted plan, only the pods show that they lack the agent. Without a replica count, an autoscaler can have added stores.
+// After an interrupted plan, only the pods show that they lack the agent.
 bool has_several_scanning_stores(const Change& change, const RolloutState& state) {
   const change::ObjectList pods = change::workload_pods(*change.after, state.live.index());
-  if (pods.empty()) return !mounts_agent(WorkloadView(change.before).pod_template().tree()) && replicas_of(*change.before).value_or(2) > 1;
-  const auto scans = [](const ComparedObject* pod) { return !mounts_agent(pod->tree) && !ObjectView(pod).is_being_deleted(); };
+  if (pods.empty()) return change::has_scanning_stores(*change.before);
+  const auto scans = [](const ComparedObject* pod) {
+    return !effective::has_agent(at(pod->tree, "spec")) && !ObjectView(pod).is_being_deleted();
+  };
   return std::ranges::count_if(pods, scans) > 1;
 }
 
@@ -145,7 +134,7 @@ bool has_several_scanning_stores(const Change& change, const RolloutState& state
 void restart_scanning_stores(const Change& change, std::int64_t replicas, const RolloutState& state, Stage& stage) {
   const ComparedObject& stores = *change.after;
   if (stores.node->component != Component::segment_store || !WorkloadView(held_copy(stores)).updates_on_delete()) return;
-  if (!has_several_scanning_stores(change, state) || !skips_epochs(stores, state)) return;
+  if (!has_several_scanning_stores(change, state) || !change::skips_epochs(stores, state.after)) return;
   stage.actions.push_back(steps::delete_outdated(stores, replicas));
   stage.disrupt(
       "All segment stores restart together, so reads and writes pause for about a minute. One at a time, segment containers would "

@@ -6,7 +6,6 @@
 #include "graph/images.h"
 #include "guard/permits.h"
 #include "live/views.h"
-#include "model/labels.h"
 #include "operations/steps.h"
 #include "plan/server_jobs.h"
 #include "resources/object_names.h"
@@ -106,13 +105,6 @@ void add_gate(const ComparedObject& workload, std::optional<std::int64_t> replic
 void add_rollout_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage) {
   if (!WorkloadView(workload).updates_on_delete()) return add_gate(workload, replicas, stage);
   stage.gates.push_back(steps::replace_pods(workload, replicas.value_or(1), steps::PodOrder::last_first));
-}
-
-bool gains_external_label(const ComparedObject* before, const ComparedObject& after) {
-  const auto has_label = [](const ComparedObject& service) {
-    return !at(service.tree, {"spec", "selector", labels::kExternalAccess}).is_null();
-  };
-  return after.kind == ObjectKind::service && before != nullptr && has_label(after) && !has_label(*before);
 }
 
 // An absent workload is accepted too, because a resumed script can have deleted it.

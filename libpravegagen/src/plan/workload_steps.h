@@ -37,9 +37,6 @@ void add_gate(const ComparedObject& workload, std::optional<std::int64_t> replic
 // Replaces the outdated pods of a StatefulSet with the update strategy OnDelete. For other workloads, it waits for their controller.
 void add_rollout_gate(const ComparedObject& workload, std::optional<std::int64_t> replicas, Stage& stage);
 
-// Whether this is a Service whose selector gains the label of external access.
-[[nodiscard]] bool gains_external_label(const ComparedObject* before, const ComparedObject& after);
-
 // These return the states that a script accepts for a workload before it starts. `uid` is empty without live objects.
 [[nodiscard]] Expected expected_new(const ComparedObject& workload);
 [[nodiscard]] Expected expected_change(const ComparedObject& workload, const WorkloadChange& what, std::string_view uid);

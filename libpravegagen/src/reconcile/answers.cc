@@ -12,6 +12,7 @@
 #include "live/views.h"
 #include "model/checksum.h"
 #include "plan/references.h"
+#include "plan/rollout_state.h"
 #include "text/kubernetes_names.h"
 #include "text/trim.h"
 #include "value/json_writer.h"
@@ -185,8 +186,9 @@ void Answers::read_users(const std::vector<ObjectDifference>& differences, Snaps
     const ComparedObject& object = difference.object;
     const bool is_usable = object.kind == ObjectKind::config_map || object.kind == ObjectKind::secret ||
                            object.kind == ObjectKind::service || object.kind == ObjectKind::service_account;
-    const bool affects_users =
-        (difference.kind == ChangeKind::removed && is_usable) || (adds(difference, "NetworkPolicy") && !is_installation);
+    const bool closes_ports = object.kind == ObjectKind::network_policy &&
+                              (difference.kind == ChangeKind::added || changes_field(difference, "spec.podSelector"));
+    const bool affects_users = (difference.kind == ChangeKind::removed && is_usable) || (closes_ports && !is_installation);
     if (!affects_users || std::ranges::count(done, object.namespace_) > 0) continue;
     const std::size_t known = snapshot.objects.size() + snapshot.missing.size();
     read({kPodKind.api_version,

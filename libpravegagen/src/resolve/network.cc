@@ -145,6 +145,22 @@ NetworkPolicyModel& policy_of(WorkloadModel& workload) {
   return policy;
 }
 
+// After a BookkeeperCluster is renamed, its previous bookies keep running until their ledgers have moved. The new input cannot name them,
+// and their policy cannot name the new bookies, so the rules select all bookies of a namespace.
+void select_all_bookies(Rules& rules) {
+  for (NetworkRuleModel& rule : rules) {
+    Peers distinct;
+    for (NetworkPeerModel& peer : rule.peers) {
+      const auto name = peer.pods.find("bookkeeper_cluster");
+      const bool has_name = name != peer.pods.end();
+      if (has_name) peer.pods.erase(name);
+      const auto is_same = [&](const NetworkPeerModel& other) { return other.namespace_ == peer.namespace_ && other.pods == peer.pods; };
+      if (!has_name || std::ranges::none_of(distinct, is_same)) distinct.push_back(std::move(peer));
+    }
+    rule.peers = std::move(distinct);
+  }
+}
+
 // The program beside the model that was made of it.
 class Network {
  public:
@@ -184,7 +200,7 @@ class Network {
     if (is_outside && listed.empty() && is_complete()) clients.clear();
     const Peers members = {pods(workload, here)};
     policy.ingress = {{clients, with_tunnels({tcp(ports.client)})}, {members, {tcp(ports.quorum), tcp(ports.leader_election)}}};
-    if (ports.metrics != 0) add_scrapers(MetricsPort::only_metrics, ports.metrics, policy.ingress);
+    if (ports.metrics != 0) add_scrapers(MetricsPort::harmless, ports.metrics, policy.ingress);
     if (!model.admin_server.type.empty()) policy.ingress.push_back({{}, {tcp(ports.admin_server)}});
     policy.egress.push_back({members, {tcp(ports.client), tcp(ports.quorum), tcp(ports.leader_election)}});
   }
@@ -209,7 +225,7 @@ class Network {
     if (model.http_port) job_ports.push_back(tcp(*model.http_port));
     policy.ingress = {{clients, with_tunnels({tcp(model.port)})}, {std::move(jobs), with_tunnels(std::move(job_ports))}};
     const bool has_scrapers = is_complete() && is_scraped(resource.spec.metrics);
-    if (has_scrapers) add_scrapers(MetricsPort::shared, model.http_port.value_or(0), policy.ingress);
+    if (has_scrapers) add_scrapers(MetricsPort::sensitive, model.http_port.value_or(0), policy.ingress);
     policy.egress.push_back({{pods(workload, here)}, {tcp(model.port)}});
     add_zookeeper(links_.bookkeeper[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
     if (!model.auto_recovery) return;
@@ -217,7 +233,7 @@ class Network {
     // AutoRecovery makes the same connections as a bookie, and only Prometheus connects to it.
     NetworkPolicyModel& recovery = policy_of(*model.auto_recovery);
     recovery.egress = policy.egress;
-    if (has_scrapers) add_scrapers(MetricsPort::shared, model.http_port.value_or(0), recovery.ingress);
+    if (has_scrapers) add_scrapers(MetricsPort::sensitive, model.http_port.value_or(0), recovery.ingress);
   }
 
   void segment_store(std::size_t i) {
@@ -229,7 +245,7 @@ class Network {
     const bool is_outside = !model.external_services.empty();
     NetworkPolicyModel& policy = policy_of(model.workload);
     policy.ingress = {{clients(i, is_outside), with_tunnels({tcp(model.port)})}};
-    if (model.rest_port) add_scrapers(MetricsPort::only_metrics, *model.rest_port, policy.ingress);
+    if (model.rest_port) add_scrapers(MetricsPort::sensitive, *model.rest_port, policy.ingress);
     policy.egress.push_back({{pods(controller.workload, here)}, {tcp(controller.grpc_port)}});
     add_segment_stores(model, here, policy.egress);
     add_bookies(i, here, policy.egress);
@@ -255,9 +271,8 @@ class Network {
     const std::string_view here = model.workload.namespace_;
     NetworkPolicyModel& policy = policy_of(model.workload);
     policy.ingress = {{clients(i, model.external_service.has_value()), with_tunnels({tcp(model.rest_port), tcp(model.grpc_port)})}};
-    const bool lists_peers = platform_.client_peers || platform_.metrics_peers;
-    if (is_complete() && lists_peers && is_scraped(value_or_empty(resource.spec.pravega).metrics))
-      add_scrapers(MetricsPort::shared, model.rest_port, policy.ingress);
+    if (is_complete() && is_scraped(value_or_empty(resource.spec.pravega).metrics))
+      add_scrapers(MetricsPort::sensitive, model.rest_port, policy.ingress);
     if (!model.peer_service.empty()) policy.egress.push_back({{pods(model.workload, here)}, {tcp(model.rest_port)}});
     add_segment_stores(model_.pravega[i].segment_store, here, policy.egress);
     add_zookeeper(links_.pravega[i].zookeeper, resource.spec.zookeeper_uri, here, policy.egress);
@@ -271,15 +286,16 @@ class Network {
     return ports;
   }
 
-  // By default, clients are pods of any namespace. With external access, they can have any address.
+  // Without a list, the clients are the pods of the same namespace. effective/default_clients.h opens a cluster that has authentication.
   [[nodiscard]] Peers clients(std::size_t i, bool from_outside) const {
     const PravegaModel& pravega = model_.pravega[i];
-    if (!platform_.client_peers) return from_outside ? Peers{} : Peers{any_namespace()};
+    if (!platform_.client_peers && from_outside) return {};
     const std::string& here = pravega.controller.workload.namespace_;
     Peers out = {pods(pravega.controller.workload, here), pods(pravega.segment_store.workload, here)};
     add_job(names::kStreamCheckJob, here, here, out);
     out.push_back(admin_pod(program_.pravega[i], here));
-    for (const NetworkPolicyPeer& peer : *platform_.client_peers) out.push_back(listed_peer(peer));
+    if (!platform_.client_peers) out.emplace_back();
+    for (const NetworkPolicyPeer& peer : value_or_empty(platform_.client_peers)) out.push_back(listed_peer(peer));
     return out;
   }
 
@@ -351,19 +367,17 @@ void resolve_network(const Program& program, const Links& links, const Platform&
 }
 
 void resolve_policies(const Program& program, const Links& links, const Platform& platform, Model& model) {
-  if (platform.network_policies == NetworkPolicies::none) return;
+  const bool is_disabled = platform.network_policies == NetworkPolicies::none;
+  if (is_disabled && !platform.protects_servers()) return;
   resolve_network(program, links, platform, model);
   const bool is_default = platform.network_policies == NetworkPolicies::by_default;
-  // Policies add up, so one that admits everyone to a client port would open a port that the user's own policy closes.
-  if (is_default && !platform.client_peers) {
-    for (PravegaModel& pravega : model.pravega) {
-      pravega.controller.workload.network_policy.reset();
-      pravega.segment_store.workload.network_policy.reset();
-    }
-  }
-  for_each_workload(model, [&](Component /*component*/, WorkloadModel& workload) {
+  for_each_workload(model, [&](Component component, WorkloadModel& workload) {
+    if (is_disabled && component != Component::zookeeper && component != Component::bookie) workload.network_policy.reset();
     if (!workload.network_policy) return;
     NetworkPolicyModel& policy = *workload.network_policy;
+    policy.is_inactive = is_disabled;
+    select_all_bookies(policy.ingress);
+    select_all_bookies(policy.egress);
     if (admits_mesh(platform, Mesh::istio))
       policy.ingress.push_back({{NetworkPeerModel{"", false, {}, std::string(kIstioProbeSource)}}, {}});
     if (is_default) {
@@ -388,11 +402,9 @@ std::vector<NetworkPeerModel> scrapers(const Platform& platform, MetricsPort por
   Peers out;
   for (const NetworkPolicyPeer& peer : value_or_empty(platform.metrics_peers)) out.push_back(listed_peer(peer));
   if (platform.metrics_peers) return out;
-  if (port == MetricsPort::only_metrics) return {any_namespace()};
+  if (port == MetricsPort::harmless) return {any_namespace()};
   NetworkPeerModel prometheus;
   prometheus.pods = {{"app.kubernetes.io/name", "prometheus"}};
-  prometheus.any_namespace = platform.network_policies == NetworkPolicies::complete;
-  if (prometheus.any_namespace) return {prometheus};
   return {monitoring_namespaces(), prometheus};
 }
 

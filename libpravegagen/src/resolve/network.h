@@ -19,9 +19,9 @@ void resolve_policies(const Program& program, const Links& links, const Platform
 [[nodiscard]] std::int32_t tunnel_port(Mesh mesh);
 [[nodiscard]] std::vector<NetworkPortModel> tunnel_ports(const Platform& platform);
 
-enum class MetricsPort : std::uint8_t { only_metrics, shared };
+enum class MetricsPort : std::uint8_t { harmless, sensitive };
 
-// Returns the pods that can connect to a metrics port. A shared port also serves another API, which can delete data.
+// Returns the pods that can connect to a metrics port. A sensitive port can delete data, or shows the names of the streams.
 [[nodiscard]] std::vector<NetworkPeerModel> scrapers(const Platform& platform, MetricsPort port);
 
 }  // namespace pvg

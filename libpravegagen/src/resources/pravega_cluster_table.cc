@@ -10,7 +10,11 @@ const Table& table_of<NodePorts>() {
       field<&NodePorts::grpc>(
           "grpc",
           {.doc = "`nodePort` for the controllers' port 9090, to which clients connect.", .min = 1, .max = 65535, .alias = "controller"}),
-      field<&NodePorts::rest>("rest", {.doc = "`nodePort` for the controllers' REST port, 10080.", .min = 1, .max = 65535}),
+      field<&NodePorts::rest>(
+          "rest",
+          {.doc = "`nodePort` for the controllers' REST port, 10080. The external Service has that port only if you set this field.",
+           .min = 1,
+           .max = 65535}),
       field<&NodePorts::segment_store>("segmentStore", {.doc = "`nodePort` of segment store 0. Segment store N uses this port plus N. With "
                                                                "the type `NodePort`, a change restarts the segment stores.",
                                                         .min = 1,

@@ -28,6 +28,7 @@ struct NetworkPolicyConfig {
   std::optional<std::vector<NetworkPolicyPeer>> clients;
   std::optional<std::vector<NetworkPolicyPeer>> metrics;
   std::optional<std::string> mesh;
+  std::optional<TextList> nodes;
 };
 
 struct MonitoringConfig {

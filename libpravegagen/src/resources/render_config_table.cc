@@ -28,7 +28,7 @@ const Table& table_of<NetworkPolicyConfig>() {
           "enabled", {.doc = "`true` generates a NetworkPolicy for each component, which restricts its incoming and outgoing connections. "
                              "`false` generates none. ZooKeeper accepts only clients from the same input and its `networkPolicyPeers`, "
                              "unless you expose its client port outside the Kubernetes cluster.",
-                      .default_note = "ingress rules for ZooKeeper and the bookies, unless their users are outside the input"}),
+                      .default_note = "ingress rules, except for servers whose users are outside the input"}),
       field<&NetworkPolicyConfig::api_server>(
           "apiServer",
           {.doc = "Addresses of the Kubernetes API server, in CIDR notation. The NetworkPolicies allow the segment stores to connect to "
@@ -36,19 +36,24 @@ const Table& table_of<NetworkPolicyConfig>() {
                   "`enabled: true` and external access, because each segment store then looks up its own Service."}),
       field<&NetworkPolicyConfig::clients>(
           "clients", {.doc = "Clients that can connect to the controllers and segment stores, written like the `from` list of an ingress "
-                             "rule. Pravega's own pods are always allowed. An empty list allows no other clients.",
-                      .default_note = "no policy; with `enabled: true`, pods in all namespaces, or all addresses with external access"}),
+                             "rule. Pravega's own pods are always allowed. An empty list allows no other clients. Without authentication, "
+                             "this field is required for external access, and for the first policy of a running cluster.",
+                      .default_note = "pods in the same namespace; with authentication, all clients"}),
       field<&NetworkPolicyConfig::metrics>(
           "metrics",
           {.doc = "Clients that can connect to the metrics ports, written like the `from` list of an ingress rule. The metrics ports of "
                   "bookies and controllers also serve APIs that delete data. An empty list allows no clients.",
            .default_note =
-               "pods in all namespaces; for bookies and controllers, the usual namespaces for monitoring, or with `enabled: true` "
-               "the pods labeled `app.kubernetes.io/name: prometheus`"}),
+               "the usual namespaces for monitoring, and pods labeled `app.kubernetes.io/name: prometheus` in the same namespace; "
+               "for ZooKeeper, pods in all namespaces"}),
       field<&NetworkPolicyConfig::mesh>(
           "mesh", {.doc = "Service mesh whose connections the NetworkPolicies allow. Set it if you use `enabled: true` in a mesh.",
                    .default_note = "both; with `enabled: true`, neither",
                    .choices = "istio|linkerd"}),
+      field<&NetworkPolicyConfig::nodes>(
+          "nodes", {.doc = "Addresses of the nodes, in CIDR notation. The NetworkPolicies allow the connections of servers with "
+                           "`hostNetwork` by these addresses, so such servers require this field. Use an empty list if your own "
+                           "policies allow those connections."}),
   };
   static constexpr Table kTable{"NetworkPolicy", kFields, "NetworkPolicies, generated from the connections between the components."};
   return kTable;

@@ -102,7 +102,7 @@ void service_settings(const PravegaResource& resource, DecodeContext& context) {
   const std::string controller = service_type(pravega_of(resource).controller_ext_service_type, nullptr, access).type;
   if (access.load_balancer_source_ranges && (controller == "NodePort" || has_node_ports(resource.spec))) {
     ignored(context, ranges, "source ranges do not restrict Services of type NodePort",
-            "use a firewall, or list the ranges as ipBlock items in networkPolicy.clients of the RenderConfig");
+            "remove this field, and restrict the node ports with a firewall");
   }
   if (is_set(access.load_balancer_class) && controller != "LoadBalancer" && has_node_ports(resource.spec)) {
     ignored(context, class_name, "this field has no effect, because no Service has the type LoadBalancer");

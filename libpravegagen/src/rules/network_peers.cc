@@ -132,6 +132,7 @@ void check_policy_peers(const Program& program, const NetworkPolicyConfig& confi
   for (const auto& [name, peers] : {std::pair("clients", &config.clients), std::pair("metrics", &config.metrics)}) {
     check_peers(value_or_empty(*peers), path / name, context);
   }
+  check_address_ranges(value_or_empty(config.nodes), path / "nodes", context);
   if (!config.clients || config.enabled == false) return;
   if (program.pravega.empty()) {
     rules::ignored(context, path / "clients", "this field has no effect, because the input has no PravegaCluster",

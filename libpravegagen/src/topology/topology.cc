@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "catalog/secrets.h"
+#include "effective/default_clients.h"
 #include "kubernetes/encode.h"
 #include "resources/object_names.h"
 #include "resources/operator_values.h"
@@ -64,6 +65,7 @@ class TopologyMaker {
   Topology make() {
     const bool is_exposed = std::ranges::count(run_.graph.nodes, pvg::Role::external_service, &Node::role) > 0;
     const char* clients = is_exposed ? "also outside the cluster" : "in any namespace";
+    if (std::ranges::any_of(run_.graph.nodes, effective::has_default_clients)) clients = "in the same namespace";
     if (run_.has_listed_clients) clients = "in networkPolicy.clients";
     topology_.parts.push_back({Role::clients, "Clients", clients, "", "", "", "", {}, {}, {}});
     groups_.emplace_back();

@@ -96,7 +96,7 @@ class TenantTest(OperatorCase):
     def test_cluster_role_has_no_user_metadata_and_is_deleted(self):
         label = "rbac.authorization.k8s.io/aggregate-to-view"
         config = {"apiVersion": "pravegagen.io/v1alpha1", "kind": "RenderConfig", "metadata": {"name": "config", "namespace": "default"},
-                  "spec": {"commonLabels": {label: "true"}}}
+                  "spec": {"commonLabels": {label: "true"}, "networkPolicy": {"clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}}}
         self.install(config, resource(ZK), resource(BK), resource(PV, externalAccess={"enabled": True, "type": "NodePort"}, trustedNetwork=True))
         (role,) = self.cluster.all("ClusterRole")
         self.assertEqual([at(obj, "metadata", "labels", label) for obj in (role, self.cluster.get("StatefulSet", "zk"))], [None, "true"])

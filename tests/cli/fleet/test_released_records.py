@@ -69,6 +69,8 @@ def deployment(namespace, cluster, spec):
     own = zookeeper("other-client:2181") | {"bookkeeperUri": "bk:3181"} | storage(filesystem={"persistentVolumeClaim": {"claimName": "c"}})
     resource = {"apiVersion": "pravega.pravega.io/v1beta1", "kind": "PravegaCluster", "metadata": {"name": "p", "namespace": namespace}, "spec": own | spec}
     config = {"apiVersion": "pravegagen.io/v1alpha1", "kind": "RenderConfig", "spec": {"kubernetesCluster": cluster} if cluster else {}}
+    if "trustedNetwork" in spec:
+        config["spec"]["networkPolicy"] = {"enabled": False}
     return json.dumps(resource) + "\n---\n" + json.dumps(config) + "\n"
 
 

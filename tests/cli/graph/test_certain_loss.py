@@ -108,7 +108,7 @@ def test_environment_removes_fields_and_other_manifests_pass(workspace):
 
 def test_hint_keeps_a_field_that_another_environment_uses(workspace):
     base = {"pv spec externalAccess": {"enabled": True, "domainName": "streams.example.com"}, "pv spec trustedNetwork": True,
-            f"{PRAVEGA} rollbacktimeout": 20}
+            "config spec networkPolicy enabled": False, f"{PRAVEGA} rollbacktimeout": 20}
     with_matrix(workspace, base, dev=["PravegaCluster.spec.externalAccess.enabled=false"], prod=[])
     hints = {one["path"]: one["hint"] for one in workspace.diagnostics("--environment=dev", "base")}
     assert hints["spec.externalAccess.domainName"].startswith("keep the base")

@@ -5,11 +5,12 @@ import json
 from typing import Any
 
 import pytest
-from features import PRAVEGA, as_text, documents, resources
+from features import PRAVEGA, TLS, USERS, as_text, documents, options, resources
 from graph_checker import Checker, labels, server
 
 POLICY = "config spec networkPolicy"
-INTERNAL = {"zk", "bk-bookie", "bk-autorecovery"}
+SERVERS = {"pv-segmentstore", "pv-pravega-controller"}
+ALL = SERVERS | {"zk", "bk-bookie", "bk-autorecovery"}
 PEERS = [{"podSelector": {"matchLabels": {"app": "solr"}}}]
 PROMETHEUS = {"app.kubernetes.io/name": "prometheus"}
 TUNNELS = (4143, 15008)
@@ -31,7 +32,7 @@ def reached(objects: list[Any], container: str, source: dict[str, Any]) -> set[i
 
 def test_minimal_input_is_closed_to_other_pods(workspace: Any) -> None:
     objects = workspace.json("render", workspace.deployment("a.yaml", {}))
-    assert policy_names(objects) == INTERNAL
+    assert policy_names(objects) == ALL
     assert all(one["spec"]["policyTypes"] == ["Ingress"] for one in objects if one["kind"] == "NetworkPolicy")
     bookie_labels = labels(Checker(objects, "streams").running("bookie")[0])
     for source in (client("streams", PROMETHEUS), client("monitoring", PROMETHEUS), client("other", bookie_labels)):
@@ -39,8 +40,57 @@ def test_minimal_input_is_closed_to_other_pods(workspace: Any) -> None:
     assert workspace.codes("a.yaml") == set()
 
 
+@pytest.mark.parametrize("settings", [
+    {}, {f"{POLICY} enabled": True}, {POLICY: {"enabled": True, "clients": None}}, {f"{PRAVEGA} metrics": {}}, TLS,
+    USERS | options({"autoScale.controller.connect.security.auth.enable": "false"})])
+def test_pravega_without_authentication_admits_only_its_namespace(workspace: Any, settings: dict[str, Any]) -> None:
+    objects = workspace.json("render", workspace.deployment("a.yaml", settings))
+    for name, ports in (("pravega-controller", {9090, 10080}), ("pravega-segmentstore", {12345})):
+        assert reached(objects, name, client("streams", {})) - set(TUNNELS) == ports
+        assert not reached(objects, name, client("other", PROMETHEUS))
+
+
+@pytest.mark.parametrize("settings", [{}, {f"{POLICY} enabled": True}])
+def test_pravega_with_authentication_admits_every_namespace(workspace: Any, settings: dict[str, Any]) -> None:
+    objects = workspace.json("render", workspace.deployment("a.yaml", USERS | settings))
+    assert 9090 in reached(objects, "pravega-controller", client("other", {}))
+    assert "default-clients" not in json.dumps(objects)
+
+
+EVERYONE = [{"namespaceSelector": {}}]
+
+
+@pytest.mark.parametrize(("before", "after", "is_blocked"), [
+    ({f"{POLICY} enabled": False}, {}, True),
+    (USERS, {}, True),
+    (USERS | {f"{POLICY} enabled": True}, {f"{POLICY} enabled": True}, True),
+    ({f"{POLICY} clients": EVERYONE}, {}, True),
+    ({f"{POLICY} clients": [{"ipBlock": {"cidr": "0.0.0.0/0"}}]}, {}, True),
+    ({f"{POLICY} enabled": False}, {f"{POLICY} clients": []}, False),
+    ({f"{POLICY} clients": PEERS}, {}, False),
+    ({}, {f"{POLICY} enabled": True}, False)])
+def test_running_cluster_needs_a_list_before_it_is_closed(workspace: Any, before: dict[str, Any], after: dict[str, Any], is_blocked: bool) -> None:
+    old, new = workspace.deployment("old.yaml", before), workspace.deployment("a.yaml", after)
+    for previous in (old, workspace.write("manifests.yaml", workspace.run("render", old).stdout)):
+        assert (("error", "PVG1933") in workspace.codes("--old", previous, "--accept=PVG1933=PravegaCluster/pv", new)) == is_blocked
+        assert [one["code"] for one in workspace.json("plan", "--old", previous, new)["blockers"]] == ["PVG1933"] * is_blocked
+
+
+@pytest.mark.parametrize(("settings", "needs_plan"), [
+    ({}, True), ({f"{PRAVEGA} segmentStoreReplicas": 1}, False),
+    (options({"pravegaservice.storage.layout": "ROLLING_STORAGE"}) | {"pv spec version": "0.12.0"}, False)])
+def test_update_of_stores_without_the_agent_needs_a_plan(workspace: Any, settings: dict[str, Any], needs_plan: bool) -> None:
+    file = workspace.deployment("a.yaml", settings)
+    old = workspace.write("old.json", json.dumps(workspace.json("render", file)).replace('"pravega-agent"', '"other"'))
+    found = {(one["severity"], one["code"]) for one in workspace.diagnostics("--old", old, file)}
+    assert found >= {("warning", "PVG1919")} and (("error", "PVG1932") in found) == needs_plan
+    assert ("restart together" in workspace.run("plan", "--old", old, file).stdout) == needs_plan
+
+
 def test_policies_change_no_other_object(workspace: Any) -> None:
     others = [one for one in workspace.json("render", workspace.deployment("a.yaml", {})) if one["kind"] != "NetworkPolicy"]
+    labeled = [one["kind"] for one in others if one["metadata"]["labels"].pop("pravegagen.io/default-clients", None)]
+    assert labeled == ["Service", "Service"]
     assert others == workspace.json("render", workspace.deployment("a.yaml", {f"{POLICY} enabled": False}))
 
 
@@ -49,16 +99,16 @@ def test_policies_change_no_other_object(workspace: Any) -> None:
     ("zk", {"zk spec networkPolicyPeers": PEERS}, {"zk"}),
     ("zk bk", {}, set()),
     ("zk bk", {"zk spec networkPolicyPeers": PEERS}, {"zk"}),
-    ("zk pv", {"pv spec bookkeeperUri": "other-bookie-headless:3181"}, set()),
-    ("bk pv", {"pv spec zookeeperUri": "other:2181", "bk spec zookeeperUri": "other:2181"}, INTERNAL - {"zk"}),
-    ("zk bk pv", {"zk spec externalAccess": "NodePort"}, INTERNAL - {"zk"}),
-    ("zk bk pv", {"zk spec clientService type": "LoadBalancer"}, INTERNAL - {"zk"}),
-    ("zk bk pv", {"zk spec externalAccess": "NodePort", "zk spec networkPolicyPeers": PEERS}, INTERNAL),
-    ("zk bk pv", {"zk spec adminServerService external": True}, INTERNAL),
-    ("zk bk pv", {"zk metadata namespace": "coordination", "bk metadata namespace": "storage"}, INTERNAL),
-    ("zk bk pv", {f"{key} metadata namespace": None for key in ("zk", "bk", "pv")}, INTERNAL),
-    ("zk bk pv", {"pv metadata namespace": None}, set()),
-    ("config zk bk pv", {f"{POLICY} clients": PEERS}, INTERNAL | {"pv-segmentstore", "pv-pravega-controller"})])
+    ("zk pv", {"pv spec bookkeeperUri": "other-bookie-headless:3181"}, SERVERS),
+    ("bk pv", {"pv spec zookeeperUri": "other:2181", "bk spec zookeeperUri": "other:2181"}, ALL - {"zk"}),
+    ("zk bk pv", {"zk spec externalAccess": "NodePort"}, ALL - {"zk"}),
+    ("zk bk pv", {"zk spec clientService type": "LoadBalancer"}, ALL - {"zk"}),
+    ("zk bk pv", {"zk spec externalAccess": "NodePort", "zk spec networkPolicyPeers": PEERS}, ALL),
+    ("zk bk pv", {"zk spec adminServerService external": True}, ALL),
+    ("zk bk pv", {"zk metadata namespace": "coordination", "bk metadata namespace": "storage"}, ALL),
+    ("zk bk pv", {f"{key} metadata namespace": None for key in ("zk", "bk", "pv")}, ALL),
+    ("zk bk pv", {"pv metadata namespace": None}, SERVERS),
+    ("config zk bk pv", {f"{POLICY} clients": PEERS}, ALL)])
 def test_servers_with_unknown_users_get_no_policy(workspace: Any, keys: str, settings: dict[str, Any], expected: set[str]) -> None:
     found = resources({**settings, "zk spec trustedNetwork": True})
     objects = workspace.json("render", workspace.write("a.yaml", as_text(found[key] for key in keys.split())))
@@ -78,7 +128,7 @@ def test_plan_opens_the_ensemble_before_it_adds_bookies_with_unknown_users(works
 
 def test_second_pool_of_bookies_is_closed(workspace: Any) -> None:
     objects = workspace.json("render", workspace.write("a.yaml", as_text(documents(["default-policies", "second-bookies"]))))
-    assert policy_names(objects) >= INTERNAL | {"yk-bookie"}
+    assert policy_names(objects) >= ALL | {"yk-bookie"}
 
 
 @pytest.mark.parametrize("overlay", [
@@ -87,7 +137,7 @@ def test_second_pool_of_bookies_is_closed(workspace: Any) -> None:
                                spec: {type: 'LoadBalancer', selector: {app: 'zk'}, ports: [{port: 80, targetPort: 'client'}]}}}}"""])
 def test_overlay_exposes_the_ensemble(workspace: Any, overlay: str) -> None:
     objects = workspace.json("render", "--overlay", workspace.write("a.jsonnet", overlay), workspace.deployment("a.yaml", {"zk spec trustedNetwork": True}))
-    assert policy_names(objects) == INTERNAL - {"zk"}
+    assert policy_names(objects) == ALL - {"zk"}
 
 
 def test_own_policy_in_an_overlay_replaces_the_default_one_of_its_name(workspace: Any) -> None:
@@ -100,6 +150,7 @@ def test_own_policy_in_an_overlay_replaces_the_default_one_of_its_name(workspace
 
 @pytest.mark.parametrize("settings", [
     {"bk spec metrics": {}},
+    {"bk spec metrics": {}, f"{POLICY} enabled": True},
     {"bk spec options enableStatistics": "true",
      "bk spec options statsProviderClass": "org.apache.bookkeeper.stats.prometheus.PrometheusMetricsProvider"}])
 def test_a_label_does_not_open_the_admin_port_to_other_namespaces(workspace: Any, settings: dict[str, Any]) -> None:
@@ -116,7 +167,7 @@ def test_metrics_of_pravega_stay_reachable_with_listed_clients(workspace: Any) -
     objects = workspace.json("render", workspace.deployment("a.yaml", {f"{POLICY} clients": PEERS, f"{PRAVEGA} metrics": {}}))
     sources = client("monitoring", {}), client("other", PROMETHEUS), client("streams", {"app": "solr"})
     assert [reached(objects, "pravega-controller", source) for source in sources] == [{10080}, set(), {9090, 10080, *TUNNELS}]
-    assert [reached(objects, "pravega-segmentstore", source) for source in sources] == [{6061}, {6061}, {6061, 12345, *TUNNELS}]
+    assert [reached(objects, "pravega-segmentstore", source) for source in sources] == [{6061}, set(), {12345, *TUNNELS}]
 
 
 def test_ports_of_sidecars_stay_reachable(workspace: Any) -> None:
@@ -154,3 +205,61 @@ def test_sidecar_needs_the_mesh_setting_only_with_egress_rules(workspace: Any, a
 
     assert hints({"enabled": True}) == [f"set spec.networkPolicy.mesh to {mesh}"]
     assert hints({"enabled": True, "mesh": mesh}) == hints({}) == []
+
+
+HOST = {"spec": {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}}
+ON_HOST = "{%s+: {%s+: {spec+: {template+: {spec+: {hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet'}}}}}}"
+
+
+@pytest.mark.parametrize("enabled", [None, True])
+@pytest.mark.parametrize(("settings", "overlay", "targets"), [
+    ({"bk spec podTemplate": HOST}, "{}", {"zk": 2181, "bk-bookie": 3181}),
+    ({f"{PRAVEGA} segmentStorePodTemplate": HOST}, "{}", {"zk": 2181, "bk-bookie": 3181, "pv-pravega-controller": 9090}),
+    ({f"{PRAVEGA} controllerPodTemplate": HOST}, "{}", {"zk": 2181, "pv-segmentstore": 12345}),
+    ({}, ON_HOST % ("controller", "deployment"), {"zk": 2181, "pv-segmentstore": 12345})])
+def test_host_network_needs_the_addresses_of_the_nodes(
+        workspace: Any, enabled: bool | None, settings: dict[str, Any], overlay: str, targets: dict[str, int]) -> None:
+    settings = settings | {"config spec podSecurity": "privileged", f"{POLICY} enabled": enabled, "pv spec scopes": [{"name": "orders"}]}
+    flag = f"--overlay={workspace.write('a.jsonnet', overlay)}"
+    assert workspace.codes(flag, workspace.deployment("a.yaml", settings)) == {("error", "PVG1534")}
+    assert not workspace.codes(flag, workspace.deployment("a.yaml", settings | {f"{POLICY} nodes": []}))
+    objects = workspace.json("render", "--strict", flag, workspace.deployment("a.yaml", settings | {f"{POLICY} nodes": ["10.1.0.0/16"]}))
+    opened = {(one["metadata"]["name"], port["port"]) for one in objects if one["kind"] == "NetworkPolicy" for rule in one["spec"].get("ingress", ())
+              if {"ipBlock": {"cidr": "10.1.0.0/16"}} in rule["from"] for port in rule["ports"]}
+    assert opened >= set(targets.items()) and not {port for _, port in opened} & {2888, 3888, 8080}
+    assert not any(one["spec"]["template"]["spec"].get("hostNetwork") for one in objects if one["kind"] == "Job")
+
+
+def synced(before: list[Any], after: list[Any]) -> list[Any]:
+    """Returns the objects that are live after Argo CD or Flux has applied and pruned."""
+    def is_protected(one: Any) -> bool:
+        annotations = one["metadata"].get("annotations", {})
+        return "Prune=false" in annotations.get("argocd.argoproj.io/sync-options", "") or "kustomize.toolkit.fluxcd.io/prune" in annotations
+
+    return list({(one["kind"], one["metadata"]["name"]): one for one in [*filter(is_protected, before), *after]}.values())
+
+
+@pytest.mark.parametrize("tool", ["argocd", "flux"])
+@pytest.mark.parametrize("enabled", [None, True])
+def test_renamed_bookies_stay_connected_and_closed(workspace: Any, tool: str, enabled: bool | None) -> None:
+    before, after = (workspace.json("render", f"--for={tool}", workspace.deployment("a.yaml", {f"{POLICY} enabled": enabled, "bk metadata name": name}))
+                     for name in ("old", "new"))
+    checker = Checker(synced(before, after), "streams")
+    bookies = checker.running("bookie")
+    assert len(bookies) == 2
+    connections = [(one, checker.running("zookeeper")[0], 2181) for one in bookies] + [
+        (one, bookie, 3181) for name in ("bookie", "autorecovery", "pravega-segmentstore") for one in checker.running(name) for bookie in bookies]
+    for source, target, port in connections:
+        assert checker.passes(source, "egress", target, port) and checker.passes(target, "ingress", source, port)
+    assert not any(checker.passes(bookie, "ingress", client("streams", {}), 3181) for bookie in bookies)
+    assert not reached(synced(before, []), "zookeeper", client("streams", {})) - {7000}
+
+
+@pytest.mark.parametrize("tool", ["argocd", "flux"])
+@pytest.mark.parametrize(("settings", "opened"), [
+    ({f"{POLICY} enabled": False}, {"zookeeper", "bookie"}),
+    ({"zk spec clientService type": "NodePort", "zk spec trustedNetwork": True}, {"zookeeper"})])
+def test_protected_policy_does_not_outlast_its_input(workspace: Any, tool: str, settings: dict[str, Any], opened: set[str]) -> None:
+    before, after = (workspace.json("render", "--strict", f"--for={tool}", workspace.deployment("a.yaml", one)) for one in ({}, settings))
+    live = synced(before, after)
+    assert {name for name in ("zookeeper", "bookie") if reached(live, name, client("other", {})) == set(PORTS)} == opened

@@ -11,12 +11,14 @@ from features import PRAVEGA, TLS, USERS, options
 Settings = dict[str, Any]
 
 LABEL = "pravegagen.io/external-access"
-BALANCERS: Settings = {"pv spec externalAccess": {"enabled": True}}
-NODE_PORTS: Settings = {"pv spec externalAccess": {"enabled": True, "type": "NodePort"}}
-POLICIES: Settings = {"config spec networkPolicy": {"enabled": True, "apiServer": ["192.0.2.9/32"]}}
+CLIENTS = "config spec networkPolicy clients"
+LISTED: Settings = {CLIENTS: [{"ipBlock": {"cidr": "10.0.0.0/16"}}]}
+BALANCERS: Settings = LISTED | {"pv spec externalAccess": {"enabled": True}}
+NODE_PORTS: Settings = LISTED | {"pv spec externalAccess": {"enabled": True, "type": "NodePort"}}
+POLICIES: Settings = {"config spec networkPolicy enabled": True, "config spec networkPolicy apiServer": ["192.0.2.9/32"]}
 SECURE: Settings = TLS | USERS | POLICIES
 RANGES = "pv spec externalAccess loadBalancerSourceRanges"
-CLIENTS = "config spec networkPolicy clients"
+REST: Settings = {"pv spec externalAccess nodePorts rest": 30008}
 CERT_MANAGER: Settings = TLS | USERS | {"config spec certManager": {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "my-pw"}}}
 NO_LOOKUP = {"name": "K8_EXTERNAL_ACCESS", "value": ""}
 NODE_NAMES = [NO_LOOKUP, {"name": "NODE", "valueFrom": {"fieldRef": {"fieldPath": "spec.nodeName"}}},
@@ -50,18 +52,19 @@ OPEN: dict[str, tuple[Settings, str, str]] = {
     "two halves": (BALANCERS | {RANGES: ["0.0.0.0/1", "128.0.0.0/1"]}, "", "pv"),
     "all IPv6 addresses": (BALANCERS | {RANGES: ["::/0"]}, "", "pv"),
     "ranges do not apply to node ports": (BALANCERS | {RANGES: ["10.0.0.0/8"], f"{PRAVEGA} controllerExtServiceType": "NodePort"}, "", "pv"),
-    "policies without clients": (BALANCERS | POLICIES, "", "pv"),
-    "policies for all addresses": (BALANCERS | POLICIES | {CLIENTS: blocks("0.0.0.0/0")}, "", "pv"),
-    "an overlay removes the policy": (BALANCERS | POLICIES | {CLIENTS: blocks("10.0.0.0/16")}, "{controller+: {networkPolicy: null}}", "pv"),
+    "a policy lists the clients": (BALANCERS | POLICIES, "", "pv"),
+    "a policy lists the peers": (POLICIES | {"zk spec clientService type": "LoadBalancer", "zk spec networkPolicyPeers": blocks("10.0.0.0/16")}, "", "zk"),
+    "metrics on the REST port": (BALANCERS | SECURE | REST | {f"{PRAVEGA} metrics": {}}, "", "pv"),
+    "an overlay adds the REST port": (SECURE | {f"{PRAVEGA} metrics": {}}, added("{component: 'pravega-controller'}", "{port: 10080}"), "pv"),
     "client Service": ({"zk spec clientService type": "LoadBalancer"}, "", "zk"),
     "admin Service": ({"zk spec adminServerService external": True}, "", "zk"),
     "members": ({"zk spec externalAccess": "NodePort", "zk spec tls secretName": "my-tls"}, "", "zk"),
     "another resource is trusted": ({"zk spec externalAccess": "NodePort", "pv spec trustedNetwork": True}, "", "zk"),
-    "type": ({}, patched("controller", "service", "{type: 'NodePort'}"), "pv"),
-    "external IPs": ({}, patched("controller", "service", "{externalIPs: ['192.0.2.1']}"), "pv"),
+    "type": (LISTED, patched("controller", "service", "{type: 'NodePort'}"), "pv"),
+    "external IPs": (LISTED, patched("controller", "service", "{externalIPs: ['192.0.2.1']}"), "pv"),
     "external IPs beside ranges": (BALANCERS | {RANGES: ["10.0.0.0/8"]}, patched("controller", "externalService", "{externalIPs: ['192.0.2.1']}"), "pv"),
     "bookies": (SECURE, added("{component: 'bookie'}", "{port: 3181}"), "bk"),
-    "one pod": ({}, added("{component: 'pravega-segmentstore', 'apps.kubernetes.io/pod-index': '0'}", "{port: 12345}"), "pv"),
+    "one pod": (LISTED, added("{component: 'pravega-segmentstore', 'apps.kubernetes.io/pod-index': '0'}", "{port: 12345}"), "pv"),
     "metrics port": (SECURE, added("{component: 'pravega-segmentstore'}", "{port: 12345, targetPort: 6061}"), "pv"),
 }
 PROTECTED: dict[str, tuple[Settings, str]] = {
@@ -71,8 +74,9 @@ PROTECTED: dict[str, tuple[Settings, str]] = {
     "source ranges": (BALANCERS | {RANGES: ["10.0.0.0/8", "fc00::/7"]}, ""),
     "annotation": ({"zk spec clientService": {"type": "LoadBalancer", "annotations": {
         "service.beta.kubernetes.io/load-balancer-source-ranges": "10.0.0.0/16, 10.2.0.0/16"}}}, ""),
-    "clients": (NODE_PORTS | POLICIES | {CLIENTS: blocks("10.0.0.0/16")}, ""),
-    "peers": (POLICIES | {"zk spec externalAccess": "NodePort", "zk spec networkPolicyPeers": blocks("10.0.0.0/16")}, ""),
+    "metrics without the REST port": (BALANCERS | SECURE | {f"{PRAVEGA} metrics": {}}, ""),
+    "the REST port without metrics": (BALANCERS | SECURE | REST, ""),
+    "authentication needs no list of clients": (BALANCERS | SECURE | {CLIENTS: None}, ""),
     "the waivers of 0.2.0": (NODE_PORTS | {"config spec lint waivers": [{"check": one, "reason": "firewall"} for one in ("L18", "PVG1515")]}, ""),
     "an unneeded waiver": (BALANCERS | {RANGES: ["10.0.0.0/8"], "config spec lint waivers": [{"check": "L18", "reason": "internal"}]}, ""),
 }
@@ -112,13 +116,32 @@ def test_protected_service_causes_no_finding(workspace: Any, name: str) -> None:
         assert result.returncode == 0, result.stderr + result.stdout
 
 
+@pytest.mark.parametrize(("settings", "overlay"), [
+    (BALANCERS, ""), (NODE_PORTS | POLICIES, ""), (BALANCERS | TLS, ""), ({}, patched("controller", "service", "{type: 'NodePort'}"))])
+def test_external_access_without_authentication_needs_clients(workspace: Any, settings: Settings, overlay: str) -> None:
+    settings = settings | {"pv spec trustedNetwork": True, CLIENTS: None}
+    words = arguments(workspace, settings, overlay)
+    assert [one["code"] for one in errors(workspace, *words)] == ["PVG1533"]
+    assert workspace.run("teardown", *words).returncode == 0
+    for cure in (LISTED, {"config spec networkPolicy enabled": False}):
+        assert not errors(workspace, *arguments(workspace, settings | cure, overlay))
+
+
+@pytest.mark.parametrize(("settings", "ports"), [({}, {9090, 12345, 2181}), (REST, {9090, 10080, 12345, 2181})])
+def test_external_services_have_only_client_ports(workspace: Any, settings: Settings, ports: set[int]) -> None:
+    exposed = {"zk spec externalAccess": "LoadBalancer", "zk spec clientService type": "LoadBalancer", "zk spec trustedNetwork": True,
+               "pv spec trustedNetwork": True, f"{PRAVEGA} metrics": {}}
+    objects = workspace.json("render", *arguments(workspace, BALANCERS | exposed | settings))
+    assert {port["port"] for one in objects if one.get("spec", {}).get("type") == "LoadBalancer" for port in one["spec"]["ports"]} == ports
+
+
 def test_unused_statement_causes_a_warning(workspace: Any) -> None:
     assert workspace.codes(*arguments(workspace, {"pv spec trustedNetwork": True})) == {("warning", "PVG1303")}
 
 
-@pytest.mark.parametrize("settings", [BALANCERS, {"pv spec authentication passwordAuthSecret": "my-users"}])
+@pytest.mark.parametrize("settings", [BALANCERS, BALANCERS | {CLIENTS: None}, {"pv spec authentication passwordAuthSecret": "my-users"}])
 def test_previous_input_is_not_rejected(workspace: Any, settings: Settings) -> None:
-    result = workspace.run("plan", "--old", workspace.deployment("old.yaml", settings), workspace.deployment("new.yaml", {}))
+    result = workspace.run("plan", "--old", workspace.deployment("old.yaml", settings), workspace.deployment("new.yaml", {CLIENTS: []}))
     assert result.returncode == 0, result.stderr
 
 
@@ -171,7 +194,7 @@ def test_pods_get_the_label_before_the_services_select_it(workspace: Any) -> Non
         json.dumps(workspace.json("render", file)).replace(f', "{LABEL}": "enabled"', "").replace(f'"{LABEL}": "enabled", ', ""))}))
     steps = re.findall(r"(?m)^  (Update Service/\S+|Wait for .*(?:StatefulSet|Deployment)/\S+)", workspace.run("plan", "--old", old, file).stdout)
     assert [step.split()[0] for step in steps] == ["Wait", "Update", "Update", "Update", "Wait", "Update"], steps
-    hints = " ".join(one["hint"] for one in workspace.diagnostics("--old", old, file))
+    hints = " ".join(one["hint"] for one in errors(workspace, "--old", old, file))
     for component in ("pravega-segmentstore", "pravega-controller"):
         assert f"`kubectl -n streams label pods -l app=pravega-cluster,component={component},pravega_cluster=pv {LABEL}=enabled`" in hints
 

@@ -18,7 +18,8 @@ CONFIG, ZK, BK, PK = (kind + ".spec" for kind in API_VERSIONS)
 PRAVEGA = PK + ".pravega"
 STORAGE = PRAVEGA + ".longtermStorage"
 
-EXTERNAL = {PK + ".externalAccess.enabled": True, PK + ".trustedNetwork": True}
+EXTERNAL = {PK + ".externalAccess.enabled": True, PK + ".trustedNetwork": True,
+            CONFIG + ".networkPolicy.clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}
 CERT_MANAGER = {CONFIG + ".certManager": {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "stores"}},
                 ZK + ".tls.secretName": "tls"}
 # These settings make the fields below a path take effect, or supply their required siblings. They apply to both compared renders.
@@ -222,16 +223,18 @@ def zookeeper_clients():
 
 
 def policy_peers(component, port, settings=None):
-    """Describes the peers of the last ingress rule for the port."""
-    policies = {CONFIG + ".networkPolicy": {"enabled": True, "apiServer": ["10.0.0.1/32"]}, BK + ".metrics": {}, PRAVEGA + ".metrics": {}}
+    """Describes the peers of the last ingress rule for the port, apart from Pravega's own pods."""
+    policies = {CONFIG + ".networkPolicy": {"enabled": True}, BK + ".metrics": {}}
     rules = render(policies | (settings or {}))[component]["networkPolicy"]["spec"]["ingress"]
     *_, rule = (rule for rule in rules if any(one["port"] == port for one in rule["ports"]))
-    if "from" not in rule:
-        return "all addresses"
-    (peer,) = rule["from"]
-    assert peer["namespaceSelector"] == {}
-    labels = [f"`{key}: {value}`" for key, value in peer.get("podSelector", {}).get("matchLabels", {}).items()]
-    return f"the pods labeled {labels[0]}" if labels else "pods in all namespaces"
+    if rule["from"] == [{"namespaceSelector": {}}]:
+        return "pods in all namespaces"
+    if rule["from"][-1] == {"podSelector": {}} and not any("namespaceSelector" in peer for peer in rule["from"]):
+        return "pods in the same namespace"
+    namespaces, pods = rule["from"]
+    assert "monitoring" in namespaces["namespaceSelector"]["matchExpressions"][0]["values"] and "namespaceSelector" not in pods
+    ((key, value),) = pods["podSelector"]["matchLabels"].items()
+    return f"the usual namespaces for monitoring, and pods labeled `{key}: {value}` in the same namespace"
 
 
 def policy_defaults():
@@ -243,17 +246,17 @@ def policy_defaults():
         return {2: "both", 0: "neither"}[len(ports & {4143, 15008})]
 
     default = policies({BK + ".metrics": {}})
-    assert {"zookeeper", "bookie"} <= set(default) and not {"controller", "segmentStore"} & set(default)
+    assert {"zookeeper", "bookie", "controller", "segmentStore"} <= set(default)
     assert all(policy["policyTypes"] == ["Ingress"] for policy in default.values())
-    assert "monitoring" in default["bookie"]["ingress"][-1]["from"][0]["namespaceSelector"]["matchExpressions"][0]["values"]
     assert "zookeeper" not in policies({ZK + ".clientService.type": "NodePort", ZK + ".trustedNetwork": True})
-    (scrapers,) = {policy_peers("bookie", 8080), policy_peers("controller", 10080, {CONFIG + ".networkPolicy.clients": []})}
+    login = {PK + ".authentication": {"enabled": True, "passwordAuthSecret": "users", "controllerTokenSecret": "key", "segmentStoreTokenSecret": "key"}}
+    assert "controller" not in policies(login) and policy_peers("controller", 9090, login) == "pods in all namespaces"
+    (scrapers,) = {policy_peers(component, port, {PRAVEGA + ".metrics": {}})
+                   for component, port in (("bookie", 8080), ("controller", 10080), ("segmentStore", 6061))}
     return {
-        CONFIG + ".networkPolicy.enabled": "ingress rules for ZooKeeper and the bookies, unless their users are outside the input",
-        CONFIG + ".networkPolicy.clients": f"no policy; with `enabled: true`, {policy_peers('controller', 9090)}, "
-                                           f"or {policy_peers('controller', 9090, EXTERNAL)} with external access",
-        CONFIG + ".networkPolicy.metrics": f"{policy_peers('zookeeper', 7000)}; for bookies and controllers, the usual namespaces for monitoring, "
-                                           f"or with `enabled: true` {scrapers}",
+        CONFIG + ".networkPolicy.enabled": "ingress rules, except for servers whose users are outside the input",
+        CONFIG + ".networkPolicy.clients": f"{policy_peers('controller', 9090)}; with authentication, all clients",
+        CONFIG + ".networkPolicy.metrics": f"{scrapers}; for ZooKeeper, {policy_peers('zookeeper', 7000)}",
         CONFIG + ".networkPolicy.mesh": f"{meshes({})}; with `enabled: true`, {meshes({CONFIG + '.networkPolicy.enabled': True})}",
     }
 

@@ -50,7 +50,7 @@ BASES: dict[str, Any] = {
     },
     "external": CLAIM
     | {
-        CONFIG + ".networkPolicy": {"enabled": True, "apiServer": ["10.0.0.1/32"]},
+        CONFIG + ".networkPolicy": {"enabled": True, "apiServer": ["10.0.0.1/32"], "clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]},
         CONFIG + ".monitoring": {"podMonitor": True, "rules": True},
         CONFIG + ".autoscaling.segmentStore": {"min": 2, "max": 4},
         ZK + ".externalAccess": "LoadBalancer",
@@ -64,6 +64,8 @@ BASES: dict[str, Any] = {
     "one-node": {
         CONFIG + ".nodes": 1,
         CONFIG + ".podSecurity": "privileged",
+        CONFIG + ".networkPolicy.nodes": ["10.0.0.0/16"],
+        PRAVEGA + ".controllerPodTemplate": {"spec": {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}},
         ZK + ".replicas": 1,
         ZK + ".storageType": "ephemeral",
         CONFIG + ".lint.waivers": [{"check": "PVG1528", "reason": "a test cluster"}],
@@ -124,7 +126,7 @@ TYPE_SAMPLES = {
 FIELD_SAMPLES = {
     r"kubernetesVersion": ["1.31"],
     r"images\.digests": [{"pravega/pravega:0.13.0": "sha256:" + "7" * 64}],
-    r"apiServer": [["10.7.7.7/32"]],
+    r"apiServer|networkPolicy\.nodes": [["10.7.7.7/32"]],
     r"(spec|rackAwareness)\.zones": [["x", "y"]],
     r"waivers": [[{"check": "L12", "reason": "extra"}]],
     r"survives\.(?!writes)\w+": [77],

@@ -45,8 +45,9 @@ def custom_storage(key: str) -> dict[str, object]:
 DEPLOYMENTS = BASES | {
     "inline secrets": {PK + ".authentication": {"enabled": True, "passwordAuthSecret": "users"}, PRAVEGA + ".options": inline_secrets(),
                        STORAGE + ".custom": custom_storage("first"), PK + ".externalAccess": {"enabled": True},
-                       PK + ".trustedNetwork": True},
-    "node ports": {PK + ".externalAccess": {"enabled": True, "type": "NodePort"}, PK + ".trustedNetwork": True, CONFIG + ".nodes": 9},
+                       PK + ".trustedNetwork": True, CONFIG + ".networkPolicy.enabled": False},
+    "node ports": {PK + ".externalAccess": {"enabled": True, "type": "NodePort"}, PK + ".trustedNetwork": True, CONFIG + ".nodes": 9,
+                   CONFIG + ".networkPolicy.enabled": False},
     "external operator": BASES["operator"] | {PK + ".externalAccess": {"enabled": True, "type": "LoadBalancer"}},
 }
 # An arbitrary entry of these maps has no effect, so they also get entries with a meaning. The keys are the ends of paths.

@@ -12,7 +12,7 @@ from harness.manual import block
 from harness.manual_client import build_hello, change_pravega, expect_events, run_in_pod
 from harness.outcomes import Failed, timed
 from harness.runner import Setup, on
-from harness.settings import CONFIG, SHARED_STORAGE, containers, merged
+from harness.settings import ANY_CLIENT, CONFIG, SHARED_STORAGE, containers, merged
 
 SIDE_BY_SIDE = Setup(0, at_once=2, memory_gib=16)
 
@@ -25,7 +25,7 @@ def run_outside(site: Deployment, script: str) -> str:
 def test_clients(site: Deployment) -> None:
     """The Java client works in a pod, through `kubectl port-forward`, through node ports, and through load balancers with source ranges."""
     build_hello(site)
-    site.settings = {f"{CONFIG}.nodes": 2, **SHARED_STORAGE, **containers(2)}
+    site.settings = {f"{CONFIG}.nodes": 2, **ANY_CLIENT, **SHARED_STORAGE, **containers(2)}
     with timed("a pod and kubectl port-forward"):
         change_pravega(site, {"pravega": yaml.safe_load(block("clients.md", "yaml", "PUBLISHED_ADDRESS"))})
         expect_events(run_in_pod(site, "hello", {}, {}), 1)

@@ -15,7 +15,7 @@ from harness.cluster import ROOT
 from harness.deployment import Deployment
 from harness.outcomes import report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import CONFIG, CONTROLLER, FIRST_STORE, PV, containers
+from harness.settings import ANY_CLIENT, CONFIG, CONTROLLER, FIRST_STORE, PV, containers
 from harness.with_operator import KINDS, install_operator, stored_resources, wait_ready
 
 MORE_CONTAINERS = shlex.join(f"--set={path}={json.dumps(value)}" for path, value in containers(2).items())
@@ -157,7 +157,7 @@ def s3_request(site: Deployment, url: str, *words: str) -> str:
 def update_by_plain_apply(site: Deployment) -> None:
     """Runs the commands that `validate` prints. The released controller then stays reachable until Kubernetes replaces it."""
     (site.folder / "previous.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": site.objects}))
-    site.types("pravegagen validate -o json --old=previous.json cluster.yaml >findings.json\n")
+    site.types(f"{site.command('validate -o json --old=previous.json')} >findings.json || test $? = 3\n")
     labels = re.findall("`(kubectl [^`]* label pods [^`]*)`", (site.folder / "findings.json").read_text())
     require(len(labels) == 2, f"expected a command for the controllers and one for the segment stores: {labels}")
     site.types("\n".join(labels) + "\n")
@@ -200,6 +200,7 @@ def install_with_load_balancers(site: Deployment, program: str, spec: dict[str, 
     site.types(f"{program} init -n streams >cluster.yaml\n")
     site.edit({"RenderConfig": {"clusterDomain": site.cluster.domain}, "PravegaCluster": {"pravega": {"longtermStorage": None}}})
     site.edit({"PravegaCluster": {**spec, "externalAccess": {"enabled": True}, "pravega": {"longtermStorage": storage}}})
+    site.edit({"RenderConfig": {"networkPolicy": {"clients": ANY_CLIENT[f"{CONFIG}.networkPolicy.clients"]}}})
     site.outside = CONTROLLER_BALANCER
     site.install(program=program)
     site.render(program=program)
@@ -213,6 +214,7 @@ def test_load_balancers(site: Deployment) -> None:
     services = site.uids("services")
     with timed("a plain apply updates the released cluster"):
         site.edit({"PravegaCluster": {"trustedNetwork": True}})
+        site.upgrade_steps = {}  # The file already lists the clients.
         update_by_plain_apply(site)
         site.serves()
     with timed("a stop keeps the Services"):

@@ -26,6 +26,7 @@ PYTHON_CONNECT = ('for target; do (python3 -c "import socket, sys; host, port = 
 HANDSHAKE = r'exec 3<>"/dev/tcp/$1"; (printf "JRMI\0\2K" >&3; timeout 10 head -c1 <&3) || true'
 # Stands for any port that Linux assigns, which it does from 32768.
 RANDOM = 0
+CLIENTS, NAME_LABEL = f"{CONFIG}.networkPolicy.clients", "kubernetes.io/metadata.name"
 ZONES = ["zone-a", "zone-b", "zone-c"]
 SIDE_BY_SIDE = Setup(0, at_once=2, policies=True, memory_gib=19)
 
@@ -168,6 +169,9 @@ def test_closed_by_default(site: Deployment) -> None:
         site.apply_manifests(site.released_command("a4d1476d"))
         site.await_installation()
         outside.serves()
+    site.upgrade_steps = {}
+    site.expect_failure("apply --yes", 1, "PVG1933")
+    site.settings[CLIENTS] = [{"podSelector": {}}, {"namespaceSelector": {"matchLabels": {NAME_LABEL: outside.namespace}}}]
     with timed("a plain apply updates the cluster while a client in another namespace writes"):
         outside.survives(update)
     site.nothing_restarted()
@@ -188,6 +192,27 @@ def test_closed_by_default(site: Deployment) -> None:
     with timed("teardown deletes the cluster and its data"):
         site.run("teardown --delete-data --apply --yes")
         site.has_none("pvc,sts,deploy,networkpolicies")
+
+
+@on(Setup(1, namespace="own-namespace", within=SIDE_BY_SIDE))
+def test_other_namespace_is_refused(site: Deployment) -> None:
+    """The laptop file serves its own namespace. A pod of another one reaches Pravega only after the input lists that namespace."""
+    def reaches(expected: set[str]) -> str:
+        reached = set(site.cluster.kubectl("exec", "-n", "strangers", "stranger", "--", "bash", "-c", CONNECT, "-", *sockets).split())
+        return " ".join(str(sockets[target]) for target in reached ^ expected)
+
+    site.add_namespace("strangers")
+    site.cluster.kubectl("run", "-n", "strangers", "stranger", "--image=test/client:1", f"--labels={PROMETHEUS}", "--", "sleep", "infinity")
+    site.install({f"{PV}.pravega.metrics": {}})
+    sockets = {target: port for target, port in listening_ports(site).items() if port[0] in ("controller", "segment-store")}
+    client_ports = {target for target, (_, port) in sockets.items() if port in (9090, 10080, 12345)}
+    check_equal("the client ports listen", len(client_ports), 3)
+    check_equal("the other namespace reaches no port", reaches(set()), "")
+    report(f"a pod of another namespace reaches 0 of {len(sockets)} sockets of Pravega")
+    site.settings[CLIENTS] = [{"namespaceSelector": {"matchLabels": {NAME_LABEL: "strangers"}}}]
+    site.run_apply()
+    wait_until("the listed namespace reaches the client ports", 90, lambda: reaches(client_ports))
+    site.nothing_restarted()
 
 
 def check_racks(site: Deployment, zones: list[str]) -> None:

@@ -16,6 +16,7 @@ from harness.deployment import Deployment
 from harness.outcomes import report, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import (
+    ANY_CLIENT,
     BK,
     BOOKIE,
     CONTROLLER,
@@ -241,7 +242,7 @@ def test_new_domain(site: Deployment) -> None:
     domain = f"{PV}.externalAccess.domainName"
     site.settings["*.metadata.namespace"] = site.namespace
     site.install({**containers(2), **SHARED_STORAGE, STORES: 2, f"{PV}.externalAccess.enabled": True, f"{PV}.trustedNetwork": True,
-                  domain: "first.example.com"})
+                  **ANY_CLIENT, domain: "first.example.com"})
     require_domain(site, "first.example.com")
     others = site.uids("pods") - site.uids("pods", STORE)
     site.settings[domain] = "second.example.com"

@@ -20,7 +20,20 @@ from harness.handover import handovers
 from harness.outcomes import check, report, wait_until
 from harness.pause_limits import CLIENTS, excessive_waits
 from harness.runner import Setup, on
-from harness.settings import AUTHENTICATION, AUTO_RECOVERY, BOOKIE, CERT_MANAGER, CONTROLLER, PRAVEGA_IMAGES, PV, STORE, STORES, TLS, ZOOKEEPER
+from harness.settings import (
+    ANY_CLIENT,
+    AUTHENTICATION,
+    AUTO_RECOVERY,
+    BOOKIE,
+    CERT_MANAGER,
+    CONTROLLER,
+    PRAVEGA_IMAGES,
+    PV,
+    STORE,
+    STORES,
+    TLS,
+    ZOOKEEPER,
+)
 from harness.writers import install_available, starts, writing
 
 RUNS = int(os.environ.get("RUNS", "1"))
@@ -137,7 +150,7 @@ def install_secured(site: Deployment) -> None:
 
 def install_exposed(site: Deployment) -> None:
     """The servers run Pravega's three images, and the clients connect from outside the cluster through node ports."""
-    install_available(site, {**PRAVEGA_IMAGES, f"{PV}.externalAccess": {"enabled": True, "type": "NodePort"}, f"{PV}.trustedNetwork": True})
+    install_available(site, {**PRAVEGA_IMAGES, **ANY_CLIENT, f"{PV}.externalAccess": {"enabled": True, "type": "NodePort"}, f"{PV}.trustedNetwork": True})
     site.outside = node_port_address(site)
 
 

@@ -13,7 +13,7 @@ from harness.identity import recorded_identity
 from harness.load import slow_writer, summary
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, POLICIES, PRAVEGA_BOOKIES, SHARED_STORAGE, STORE, STORES, TWO_COPIES, Settings, containers
+from harness.settings import BK, BOOKIE, OWN_CLIENTS, POLICIES, PRAVEGA_BOOKIES, SHARED_STORAGE, STORE, STORES, TWO_COPIES, Settings, containers
 from harness.with_operator import KINDS, apply_resources, install_crds, install_operator, stored_resources, wait_ready
 from released_build import LATEST, OLDEST
 
@@ -37,6 +37,7 @@ def test_update_oldest(site: Deployment) -> None:
         site.types(f"{recorded}/input.yaml >cluster.yaml\n{recorded}/expected.yaml | kubectl apply --server-side -f -\n")
         site.wait(600)
         site.serves()
+    site.settings = dict(OWN_CLIENTS)
     site.run("validate --old cluster.yaml")
     start = len(site.history.ready_members)
     site.changes("updated", {})
@@ -92,7 +93,7 @@ def approve_update(site: Deployment) -> None:
 def test_update_by_operator(site: Deployment) -> None:
     """The manifests have owner references, because they are rendered from the stored resources."""
     released = site.released_command(LATEST)
-    site.settings = dict(REPLICATED)
+    site.settings = REPLICATED | OWN_CLIENTS
     with timed(f"{LATEST} installs the cluster"):
         apply_resources(site, site.output("convert", released))
         site.types(f"kubectl get {KINDS},renderconfig -o yaml >stored.yaml\n{released} render stored.yaml | kubectl apply --server-side -f -\n")

@@ -10,7 +10,7 @@ from harness.deployment import Deployment
 from harness.handover import check_owners, handovers
 from harness.outcomes import require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, FIRST_STORE, PRAVEGA_IMAGES, PV, SHARED_STORAGE, STORE, STORES, TWO_COPIES, ZK, Settings, containers
+from harness.settings import BK, FIRST_STORE, OWN_CLIENTS, PRAVEGA_IMAGES, PV, SHARED_STORAGE, STORE, STORES, TWO_COPIES, ZK, Settings, containers
 from harness.shipped_images import PUBLISHED_PRAVEGA, SHIPPED_PRAVEGA, expect_java, import_shipped_pravega
 from harness.with_operator import KINDS, PV_KIND, apply_resources, install_crds, install_operator, stored_resources, wait_ready
 
@@ -91,7 +91,7 @@ def test_from_operators(site: Deployment) -> None:
         serves_in_operator_mode(site)
     site.expect_failure("plan --from-cluster", 1, "PVG1913")
     user = f"{PV}.pravega.segmentStoreSecurityContext.runAsUser"
-    site.changes("hardened mode, with segment stores of root", {user: 0})
+    site.changes("hardened mode, with segment stores of root", {user: 0, **OWN_CLIENTS})
     with timed("user 1000 everywhere"):
         site.kubectl("scale", f"statefulset/{STORE}", "--replicas=0")
         site.kubectl("wait", "--for=delete", f"pod/{FIRST_STORE}", "--timeout=5m")
@@ -110,7 +110,7 @@ def test_operator_adoption(site: Deployment) -> None:
             wait_ready(site)
         require(site.uids("pods") == pods, "the adoption restarted a pod")
         with timed("moved to hardened mode"):
-            site.kubectl("patch", "renderconfig/config", "--type=merge", "-p", '{"spec":{"podSecurity":"privileged"}}')
+            site.kubectl("patch", "renderconfig/config", "--type=merge", "-p", '{"spec":{"podSecurity":"privileged","networkPolicy":{"clients":[{"podSelector":{}}]}}}')
             site.kubectl("annotate", f"{PV_KIND}/pravega", "pravegagen.io/mode=hardened")
             wait_until("the change starts", 600,
                        lambda: json.dumps([one["status"] for one in stored_resources(site)]) if pods <= site.uids("pods") else "")

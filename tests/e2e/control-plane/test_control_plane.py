@@ -12,6 +12,7 @@ from suite import (
     foreign_objects,
     guard,
     guard_changes,
+    guard_clients,
     interference,
     interrupted,
     newest_controller,
@@ -103,7 +104,9 @@ def test_killed_apply(start_plane, pravegagen, tmp_path):
 
 def test_guard(start_plane, pravegagen, tmp_path):
     with Report() as report:
-        guard.run(start_plane(), report, pravegagen, tmp_path)
+        plane = start_plane()
+        guard.run(plane, report, pravegagen, tmp_path)
+        guard_clients.run(plane, report, pravegagen, tmp_path)
         guard_changes.run(start_plane(api_only=True), report, pravegagen)
 
 

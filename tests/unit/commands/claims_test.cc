@@ -79,7 +79,7 @@ TEST(Claims, AddressesOutside) {
   const std::vector<std::string> all =
       claims(with_storage("filesystem: {persistentVolumeClaim: {claimName: c}}") +
                  "\n  externalAccess: {enabled: true, type: LoadBalancer, domainName: example.com}\n  trustedNetwork: true",
-             ClaimKind::address);
+             ClaimKind::address, "networkPolicy: {enabled: false}");
   EXPECT_GT(all.size(), 1U);
   EXPECT_TRUE(std::all_of(all.begin(), all.end(), [](const std::string& what) { return what.ends_with("example.com"); })) << all.front();
 }
@@ -89,7 +89,7 @@ TEST(Claims, StoredKeysNeverChange) {
   const std::string spec = with_storage("filesystem: {persistentVolumeClaim: {claimName: c}}") +
                            "\n  externalAccess: {enabled: true, type: LoadBalancer, domainName: example.com}\n  trustedNetwork: true";
   const auto first = [&](ClaimKind kind) {
-    return std::string(claim_kind_text(kind)) + "\t" + claims(spec, kind, "kubernetesCluster: eu").at(0);
+    return std::string(claim_kind_text(kind)) + "\t" + claims(spec, kind, "kubernetesCluster: eu, networkPolicy: {enabled: false}").at(0);
   };
   EXPECT_EQ(first(ClaimKind::name), "name\tPravegaCluster s/p of the Kubernetes cluster eu");
   EXPECT_EQ(first(ClaimKind::storage), "storage\tPersistentVolumeClaim s/c of the Kubernetes cluster eu");

@@ -102,9 +102,10 @@ TEST(ObjectMap, ClustersOfOneKindAreToldApartAndTheOthersStay) {
 }
 
 TEST(ObjectMap, WhatThereIsForEachPodOrZoneGoesByName) {
-  const Value map = map_of(
-      std::string(kStack) +
-      "spec:\n  externalAccess: {enabled: true, type: LoadBalancer}\n  trustedNetwork: true\n  pravega: {segmentStoreReplicas: 1}\n");
+  const Value map =
+      map_of(std::string(kStack) +
+             "spec:\n  externalAccess: {enabled: true, type: LoadBalancer}\n  trustedNetwork: true\n  pravega: {segmentStoreReplicas: 1}\n"
+             "---\napiVersion: pravegagen.io/v1alpha1\nkind: RenderConfig\nspec: {networkPolicy: {enabled: false}}\n");
   EXPECT_TRUE(has_kind(map, {"segmentStore", "externalServices", "pv-pravega-segment-store-0"}, "Service"));
 }
 

@@ -14,7 +14,7 @@ import yaml
 
 from harness.cluster import ROOT, Cluster, K
 from harness.outcomes import Failed, require, timed, wait_until
-from harness.settings import Settings, merged
+from harness.settings import OWN_CLIENTS, Settings, merged
 from harness.stack import Stack
 
 commands.PATIENCE = 960  # The pages wait for 15 minutes, and `status` then reports why it stopped waiting.
@@ -29,6 +29,7 @@ class Deployment(Stack):
         self._node_selector = cluster.prepare_pool(pool) if pool else ""
         self.pravegagen = pravegagen
         self.settings: Settings = {}
+        self.upgrade_steps: Settings = {}  # Only today's command gets these settings.
         self.input = "cluster.yaml"
         self.objects: list[Any] = []  # The result of the last render().
         self._home = pathlib.Path(tempfile.mkdtemp(prefix=f"{namespace}-", dir=cluster.state))
@@ -73,6 +74,7 @@ class Deployment(Stack):
 
     def released_command(self, commit: str) -> str:
         """Returns the command of a released commit, which runs its WebAssembly module. The input loses the field that no release knows."""
+        self.upgrade_steps = dict(OWN_CLIENTS)
         self.types("sed -i /deletionProtection/d cluster.yaml\n")
         self.types(f"git -C {shlex.quote(str(ROOT))} archive --prefix={commit}/ {commit} package.json bindings go | tar -x\n")
         return f"node {commit}/bindings/js/cli.js"
@@ -88,7 +90,8 @@ class Deployment(Stack):
     # The command
 
     def command(self, words: str, program: str = "pravegagen") -> str:
-        settings = (f"--set={path}={json.dumps(value)}" for path, value in self.settings.items())
+        steps = self.upgrade_steps if program == "pravegagen" else {}
+        settings = (f"--set={path}={json.dumps(value)}" for path, value in (steps | self.settings).items())
         return f"{program} {words} {shlex.join(settings)} {self.input}"
 
     def run(self, words: str, program: str = "pravegagen") -> str:

@@ -39,6 +39,8 @@ def merged(value: Any, change: Any) -> Any:
 
 TWO_COPIES = copies(2)
 POLICIES: Settings = {f"{CONFIG}.networkPolicy.enabled": True}
+OWN_CLIENTS: Settings = {f"{CONFIG}.networkPolicy.clients": [{"podSelector": {}}]}
+ANY_CLIENT: Settings = {f"{CONFIG}.networkPolicy.clients": [{"namespaceSelector": {}}, {"ipBlock": {"cidr": "0.0.0.0/0"}}]}
 ZOOKEEPER_IMAGES = {"pravega": {"repository": "pravega/zookeeper", "tag": "0.2.15"}, "official": {"repository": "zookeeper", "tag": "3.9.6"}}
 PRAVEGA_ZOOKEEPER: Settings = {f"{ZK}.image": ZOOKEEPER_IMAGES["pravega"]}
 PRAVEGA_BOOKIES: Settings = {f"{BK}.image.imageSpec.repository": "pravega/bookkeeper", f"{BK}.version": "0.13.0"}

@@ -15,7 +15,7 @@ from typing import Any
 from .cases import ROOT, load_all
 from .interrupted import MOST_ROUNDS, Killed
 from .live import PATIENCE
-from .planning import BK, CLAIM, LARGER, PLANS, PV, SIZE, ZK, FewestReady, checked, edited, replicas
+from .planning import BK, CLAIM, EXPOSED, LARGER, PLANS, PV, SIZE, ZK, FewestReady, checked, edited, replicas
 
 KUBERC = """apiVersion: kubectl.config.k8s.io/v1beta1
 kind: Preference
@@ -108,8 +108,7 @@ def teardown(space: Workspace) -> list[str]:
 def load_balancer_class(space: Workspace) -> list[str]:
     """The Services get a loadBalancerClass when they are created, as from the webhook of AWS, and an installer's label that the change must remove."""
     annotations = (PV, "spec/pravega/segmentStoreSvcAnnotations")
-    space.edit({(PV, "spec/externalAccess"): {"enabled": True, "type": "LoadBalancer"}, (PV, "spec/trustedNetwork"): True,
-                annotations: {"example.com/by": "nobody"}})
+    space.edit({**EXPOSED, annotations: {"example.com/by": "nobody"}})
     failures = []
     for one in load_all(space.cluster.tool("render", space.folder / "new.yaml")):
         if one.get("spec", {}).get("type") == "LoadBalancer":

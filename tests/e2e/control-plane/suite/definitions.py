@@ -25,8 +25,10 @@ LISTS = "the CRDs have no rules about the items of lists, whose length is unlimi
 UNDECIDED = {
     "PVG1326": "a waiver in the RenderConfig can accept it",
     "PVG1528": "a waiver in the RenderConfig can accept it",
-    "PVG1531": "a waiver or a NetworkPolicy in the RenderConfig can accept it",
+    "PVG1531": "a waiver in the RenderConfig can accept it",
     "PVG1532": "a waiver in the RenderConfig can accept it",
+    "PVG1533": "the RenderConfig lists the clients",
+    "PVG1534": "the RenderConfig lists the nodes",
     "PVG1529": LISTS,
     "PVG1314 spec.authentication.serverUser": LISTS,
     "PVG1503 spec.authentication.serverUser": LISTS,

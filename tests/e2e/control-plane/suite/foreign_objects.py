@@ -159,7 +159,7 @@ def omitted_policies(s: SmallCluster) -> None:
     expect(not s.versions("NetworkPolicy/*"), "a NetworkPolicy is left")
 
 
-def update_released(s: SmallCluster) -> None:
+def update_released(s: SmallCluster, upgrade_steps: dict[tuple[str, str], object]) -> None:
     s.edit({(BK, "spec/options"): {"flushInterval": "20000"}})
     if s.executor == "apply" and "RELEASED_PRAVEGAGEN" in os.environ:
         s.run(f'"$RELEASED_PRAVEGAGEN" apply --yes {s.flags} input.yaml')
@@ -167,7 +167,7 @@ def update_released(s: SmallCluster) -> None:
         s.run(f"git -C {shlex.quote(str(ROOT))} archive --prefix=released/ 06c057b4 package.json bindings go | tar -x")
         s.run(f"node released/bindings/js/cli.js plan -o script {s.flags} input.yaml >plan.sh; bash plan.sh")
     claims, members = s.uids(PVC), s.uids("Pod", "zk-?")
-    s.edit({(BK, "spec/options"): None, (PV, "spec/version"): "0.13.1"})
+    s.edit({(BK, "spec/options"): None, (PV, "spec/version"): "0.13.1", **upgrade_steps})
     s.run()
     s.expect_no_changes()
     s.expect_kept(PVC, claims)
@@ -182,7 +182,7 @@ def update_released(s: SmallCluster) -> None:
 def released_hardened(s: SmallCluster) -> None:
     """a cluster that commit 06c057b4 installed is updated and deleted"""
     s.use(s.deployment({(CONFIG, "spec/ipFamilies"): None}))
-    update_released(s)
+    update_released(s, {(CONFIG, "spec/networkPolicy"): {"clients": []}})
 
 
 def released_operator_mode(s: SmallCluster) -> None:
@@ -191,7 +191,7 @@ def released_operator_mode(s: SmallCluster) -> None:
     s.add(claim("tier2", {}))
     s.use(load_all((PLANS / "migration.yaml").read_text().replace(", namespace: migration", "")))
     s.edit({(BK, "spec/replicas"): 3, (PV, "spec/pravega/segmentStoreReplicas"): 1, (PV, "spec/pravega/controllerReplicas"): 1})
-    update_released(s)
+    update_released(s, {})
 
 
 SCENARIOS: Scenarios = {shared_namespace: BOTH, released_hardened: APPLY, released_operator_mode: BOTH, shared_zookeeper: APPLY, second_pool: APPLY,

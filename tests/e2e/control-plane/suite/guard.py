@@ -153,10 +153,10 @@ def with_settings(cluster, mode):
 
 
 def with_releases(cluster):
-    """The objects of each released commit can be updated to today's."""
+    """The objects of each released commit can be updated to those of the next. guard_clients.py has the updates to 0.3.0 and from it."""
     failures = cluster.expect(None, "create", "namespace", "streams")
     path = cluster.folder / "manifests.yaml"
-    for commit in (*RELEASES, "HEAD"):
+    for commit in RELEASES[:RELEASES.index("23aefe45")]:
         path.write_bytes(subprocess.check_output(["git", "-C", ROOT, "show", f"{commit}:golden/hardened/minimal/expected.yaml"]))
         failures += verdict(cluster.plane.kubectl("apply", "--server-side", "-f", path), None)
     return failures

@@ -10,7 +10,25 @@ import subprocess
 
 from .cases import load_all
 from .live import PATIENCE
-from .planning import BK, CLAIM, LARGER, MOVED, PLANS, PV, SIZE, ZK, Cluster, FewestReady, as_operators, checked, edited, new_options, replicas
+from .planning import (
+    BK,
+    CLAIM,
+    EXPOSED,
+    LARGER,
+    LIST_CLIENTS,
+    MOVED,
+    PLANS,
+    PV,
+    SIZE,
+    ZK,
+    Cluster,
+    FewestReady,
+    as_operators,
+    checked,
+    edited,
+    new_options,
+    replicas,
+)
 
 # Every command that changes something counts; when none is left, the script and all that belongs to it are killed.
 KUBECTL = """#!/bin/bash
@@ -119,7 +137,7 @@ MORE_CHANGES = (
     ("ZooKeeper 5 -> 3", 1, ({(ZK, "spec/replicas"): 3},)),
     ("option change", 1, (OPTION,)),
     ("volume resize", 1, ({(BK, SIZE): CLAIM}, {(BK, SIZE): LARGER})),
-    ("external access on", 1, ({(PV, "spec/externalAccess"): {"enabled": True, "type": "LoadBalancer"}, (PV, "spec/trustedNetwork"): True},)),
+    ("external access on", 1, (EXPOSED,)),
     ("TLS on", 1, ({(PV, "spec/tls"): {"static": {"controllerSecret": "controller", "segmentStoreSecret": "segment-store"}}},)),
     ("segment stores 3 -> 2", 1, ({(PV, "spec/pravega/segmentStoreReplicas"): 2},)),
     ("bookies of another storage class", 1, (MOVED,)),
@@ -165,6 +183,6 @@ def run(plane, report, pravegagen, folder, thorough):
         checked(report, "killed after each command: teardown with data", lambda: teardown(cluster, last))
         live = Killed(plane, pravegagen, "operators", folder)
         checked(report, "killed after each command: from operator mode to hardened mode",
-                lambda: live.change(as_operators(live), 1, "--mode", "hardened"))
+                lambda: live.change(as_operators(live), 1, "--mode", "hardened", LIST_CLIENTS))
 
 

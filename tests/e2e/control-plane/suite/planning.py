@@ -133,13 +133,16 @@ def old_options(options):
 
 
 def new_options(options):
-    return ["--mode", options[options.index("--mode") + 1]] if "--mode" in options else []
+    settings = [option for option in options if option.startswith("--set=")]
+    return settings + (["--mode", options[options.index("--mode") + 1]] if "--mode" in options else [])
 
 
 def edited(resources, changes):
     """A copy with {(kind, path): value} set; None takes away."""
     made = copy.deepcopy(resources)
     for (kind, path), value in changes.items():
+        if kind == "RenderConfig" and all(r["kind"] != kind for r in made):
+            made.append({"apiVersion": "pravegagen.io/v1alpha1", "kind": kind})
         spec = next(r for r in made if r["kind"] == kind)
         *way, last = path.split("/")
         for part in way:
@@ -156,6 +159,9 @@ SIZE = "spec/storage/ledgerVolumeClaimTemplate"
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}}
 LARGER = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "20Gi"}}}
 MOVED = {(BK, "metadata/name"): "moved", (BK, SIZE): {**LARGER, "storageClassName": "other"}}
+EXPOSED = {(PV, "spec/externalAccess"): {"enabled": True, "type": "LoadBalancer"}, (PV, "spec/trustedNetwork"): True,
+           ("RenderConfig", "spec/networkPolicy/clients"): [{"podSelector": {}}, {"ipBlock": {"cidr": "10.0.0.0/8"}}]}
+LIST_CLIENTS = "--set=RenderConfig.spec.networkPolicy.clients=[]"
 
 # What is shown, and the change to the state before.
 STEPS = (
@@ -167,7 +173,7 @@ STEPS = (
     ("option change", {(BK, "spec/options"): {"gcWaitTime": "900001"}, (PV, "spec/pravega/options"): {"controller.transaction.lease.count.max": "600001"}}),
     ("volume resize", {(BK, SIZE): LARGER}),
     ("ledger directory", {(BK, "spec/options"): {"gcWaitTime": "900001", "ledgerDirectories": "/bk/ledgers,/bk/ledgers-1"}}),
-    ("external access on", {(PV, "spec/externalAccess"): {"enabled": True, "type": "LoadBalancer"}, (PV, "spec/trustedNetwork"): True}),
+    ("external access on", EXPOSED),
     ("external access off", {(PV, "spec/externalAccess"): None, (PV, "spec/trustedNetwork"): None}),
     ("rack awareness", {(BK, "spec/rackAwareness"): {"zones": ["zone-a", "zone-b", "zone-c"]}, (BK, "spec/replicas"): 6}),
     ("another storage class", {**MOVED, (BK, "spec/rackAwareness"): None}),
@@ -263,7 +269,7 @@ def migration(plane, report, pravegagen, folder):
     def whole():
         path = as_operators(cluster)
         claims = {n: c["metadata"]["uid"] for n, c in cluster.claims().items()}
-        failures = cluster.go(path, path, "--old-mode", "operator", "--mode", "hardened")
+        failures = cluster.go(path, path, "--old-mode", "operator", "--mode", "hardened", LIST_CLIENTS)
         now = {n: c["metadata"]["uid"] for n, c in cluster.claims().items()}
         return failures + [f"PersistentVolumeClaim/{n}: is gone or another one" for n, uid in claims.items() if now.get(n) != uid]
 

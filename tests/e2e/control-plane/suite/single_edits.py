@@ -12,6 +12,7 @@ import yaml
 
 from .cases import DUMPER, label, load_all
 from .definitions import abreast, fields, put
+from .planning import LIST_CLIENTS
 
 TEXTS = ("edited", "8", "20Gi", "/edited", "edited:1", "edited:2181", "0.13.1", "UTC", "edited.example.com", "zone-b")
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}}
@@ -127,7 +128,8 @@ class Bench:
 
     def run(self, command, documents, *options):
         text = yaml.dump_all(documents, Dumper=DUMPER, default_flow_style=None)
-        return subprocess.run([self.program, command, "--mode", self.mode, *options, "-"], input=text, stdout=subprocess.PIPE,
+        clients = [LIST_CLIENTS] if self.mode == "hardened" else []
+        return subprocess.run([self.program, command, "--mode", self.mode, *clients, *options, "-"], input=text, stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE, text=True)
 
     def render(self, documents):

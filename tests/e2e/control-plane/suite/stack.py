@@ -212,6 +212,7 @@ class Rendered:
         if edit.access:
             spec["PravegaCluster"]["externalAccess"] = {"enabled": True, "type": edit.access}
             spec["PravegaCluster"]["trustedNetwork"] = True
+            spec["RenderConfig"].setdefault("networkPolicy", {})["clients"] = [{"ipBlock": {"cidr": "10.0.0.0/8"}}]
         if edit.owners:
             spec["RenderConfig"]["ownerReferences"] = True
         return made

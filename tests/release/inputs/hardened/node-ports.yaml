@@ -4,6 +4,7 @@ kind: RenderConfig
 metadata: {name: pravegagen, namespace: streams}
 spec:
   for: flux
+  networkPolicy: {clients: [{podSelector: {}}, {ipBlock: {cidr: 10.0.0.0/8}}]}
   lint: {waivers: [{check: L18, reason: the network is trusted}]}   # Every recorded release accepts this statement.
   images: {registry: registry.example.com, pullSecrets: [registry]}
 ---
