@@ -19,11 +19,6 @@ spec:
   sourceRef: {kind: OCIRepository, name: pravega}
   path: ./
   prune: true          # An annotation protects bookies, ZooKeeper and the generated PersistentVolumeClaim from pruning.
-  wait: false          # Wait only for the workloads in healthChecks, not for every object.
+  wait: true           # Wait for every object, so that a failed streams Job fails the Kustomization.
   timeout: 3m          # Flux applies the next commit, such as a revert, only after this wait. The rollout continues regardless.
   retryInterval: 30s
-  healthChecks:
-    - {apiVersion: apps/v1, kind: StatefulSet, name: zookeeper, namespace: streams}
-    - {apiVersion: apps/v1, kind: StatefulSet, name: bookkeeper-bookie, namespace: streams}
-    - {apiVersion: apps/v1, kind: StatefulSet, name: pravega-cluster-pravega-segment-store, namespace: streams}
-    - {apiVersion: apps/v1, kind: Deployment, name: pravega-cluster-pravega-controller, namespace: streams}

@@ -6,6 +6,11 @@ refuse() {
     echo "The metadata was not deleted, because $1"
     exit 1
 }
+# The teardown has deleted the ConfigMap that is mounted here. A restore of a backup can start this Job again much later.
+require_teardown() {
+    [ -z "$(ls /etc/pravega-witness 2>/dev/null)" ] || refuse "the cluster has been applied again since this teardown began"
+}
+require_teardown
 trees=("$node")
 [[ $ledgers == "$node"/* ]] || trees=("$ledgers" "$node")
 for tree in "${trees[@]}"; do
@@ -26,6 +31,7 @@ for tree in "${trees[@]}"; do
     [ -z "$bookies" ] || refuse "these bookies are still running: $bookies"
 done
 for tree in "${trees[@]}"; do
+    require_teardown
     zk deleteall "$tree"
     echo "$output"
     zk stat "$tree"

@@ -21,6 +21,9 @@ pravegagen_pytest(copied-pods cli graph/test_copied_pods.py)
 pravegagen_pytest(other-systems cli graph/test_other_systems.py)
 # The pod and the lifetime of the Job that applies spec.scopes.
 pravegagen_pytest(streams-job cli graph/test_streams_job.py)
+pravegagen_pytest(leftover-jobs cli graph/test_leftover_jobs.py)
+# Kubernetes' limits for objects and arguments.
+pravegagen_pytest(object-sizes cli graph/test_object_sizes.py)
 # An independent checker examines every pair of features.
 pravegagen_pytest(combinations cli graph/test_combinations.py::test_pair)
 pravegagen_pytest(graph-checker cli graph/test_combinations.py::test_checker_finds_each_mutation)

@@ -7,7 +7,7 @@ import pytest
 from cluster.resources import PV
 from scenario_case import ScenarioCase
 from scenarios import HARDENED, Change, Input, restart
-from world import Event
+from world import Event, KilledError
 
 pytestmark = pytest.mark.usefixtures("driver")
 JOB, RECORD = "pravega-streams", "pravega-pravega-streams"
@@ -63,6 +63,25 @@ class StreamStages(ScenarioCase):
             self.assertIn(JOB, self.cluster.completed_jobs)
             self.assertIsNone(self.cluster.get("Job", JOB))
 
+    def test_job_of_another_input_is_not_resumed(self) -> None:
+        self.start(HARDENED, declare(time="7d"), Event(events.kill, f"apply Job/{JOB}", moments=1))
+        with pytest.raises(KilledError):
+            self.driver.run(self.world)
+        self.world.memory = {}
+        first = self.cluster.get("Job", JOB)
+        self.continue_with(declare(time="30d"))
+        self.finish()
+        self.assertIsNotNone(first)
+        self.assertEqual(len(self.writes(f"apply Job/{JOB}")), 1)
+
+    def test_surplus_config_maps_are_deleted(self) -> None:
+        self.start(HARDENED, Change("declare many streams", {PV: {"scopes": [{"name": "orders", "streams": [{"name": f"s{i}"} for i in range(1100)]}]}}))
+        self.finish()
+        self.assertIsNotNone(self.cluster.get("ConfigMap", f"{RECORD}-2"))
+        self.continue_with(declare(time="7d"))
+        self.finish()
+        self.assertIsNone(self.cluster.get("ConfigMap", f"{RECORD}-2"))
+
 
 class ScriptStreamStages(StreamStages, unittest.TestCase):
     executor = "script"
@@ -77,6 +96,16 @@ class ApplyStreamStages(StreamStages, unittest.TestCase):
         self.assert_blocked(JOB)
         self.assertEqual(self.driver.tear_down(self.world, False).state, "done")
         self.assertIsNone(self.cluster.get("Job", JOB))
+
+    def test_abandoned_teardown_leaves_no_job(self) -> None:
+        for continues_with_apply in (True, False):
+            self.start(HARDENED, Change("keep the cluster"))
+            self.cluster.failing_jobs = ("metadata-removal",)
+            self.assertEqual(self.driver.tear_down(self.world, True).state, "blocked")
+            self.assertIsNotNone(self.cluster.get("Job", "pravega-metadata-removal"))
+            self.assertIsNone(self.cluster.get("ConfigMap", "pravega-pravega-controller"))
+            outcome = self.driver.run(self.world) if continues_with_apply else self.driver.tear_down(self.world, False)
+            self.assertEqual((outcome.state, self.cluster.get("Job", "pravega-metadata-removal")), ("done", None))
 
 
 class ReconcileStreamStages(StreamStages, unittest.TestCase):

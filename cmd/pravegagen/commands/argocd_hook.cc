@@ -9,6 +9,7 @@
 #include "cli/input_checks.h"
 #include "cli/messages.h"
 #include "cli/request.h"
+#include "graph/audit_sizes.h"
 #include "live/views.h"
 #include "model/checksum.h"
 #include "model/job_pod.h"
@@ -16,6 +17,7 @@
 #include "program/documents.h"
 #include "program/metadata.h"
 #include "program/render_config_read.h"
+#include "text/source.h"
 #include "text/trim.h"
 #include "value/original_text.h"
 #include "value/reader.h"
@@ -30,6 +32,7 @@ using pvg::Value;
 constexpr int kHookWave = -1;
 constexpr int kPrerequisiteWave = -2;
 constexpr std::string_view kWaveAnnotation = "argocd.argoproj.io/sync-wave";
+constexpr std::string_view kOptionsAnnotation = "argocd.argoproj.io/sync-options";
 
 constexpr std::string_view kHookRules = R"(rules:
 - {apiGroups: [""], resources: [configmaps, persistentvolumeclaims, serviceaccounts, services]}
@@ -95,6 +98,18 @@ bool is_generated(const Value& manifest, const pravegagen::Result& rendered) {
 [[noreturn]] void reject_hook(std::string_view reason) {
   throw InvalidInput(pvg::concat({"pravegagen: the hook cannot apply this input, because ", reason,
                                   "; change the input, or remove the plugin parameter hookImage\n"}));
+}
+
+// The hook's Secret also has a digest.
+void append_hook_input(const pravegagen::Input& file, const Manifest& manifest, std::string& input) {
+  constexpr std::size_t kDigestBytes = 16;
+  input += "---\n" + manifest.text;
+  if (input.size() + kDigestBytes <= pvg::kMostDataBytes) return;
+  const pvg::FieldPath part = pvg::largest_part(manifest.tree);
+  const std::size_t line = pvg::position_of(file.text, locate(manifest.tree, part).span.begin).line;
+  reject_hook(
+      pvg::concat({"its Secret would exceed the API server's size limit of 1 MiB; the largest part of ", manifest.tree.text_at("kind"), "/",
+                   metadata_text(manifest.tree, "name"), " is ", part.text(), " at ", file.name, ":", std::to_string(line)}));
 }
 
 std::string hook_namespace(const pravegagen::Result& rendered) {
@@ -173,7 +188,7 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
     for (const Manifest& one : manifests_in(file.text)) {
       const bool is_read =
           one.tree.text_at("kind") == "ConfigMap" && rendered.output().find(metadata_text(one.tree, "name")) != std::string_view::npos;
-      if (is_read || is_our_resource(one.tree)) input += "---\n" + one.text;
+      if (is_read || is_our_resource(one.tree)) append_hook_input(file, one, input);
       if (is_render_config(one.tree)) config = at(one.tree, "spec");
     }
   }
@@ -203,6 +218,11 @@ std::string with_hook(const Arguments& arguments, const Inputs& inputs, const pr
     }
     set_metadata_entry(object, "labels", "app.kubernetes.io/name", kHookName);
     set_metadata_entry(object, "annotations", kWaveAnnotation, std::to_string(wave));
+    if (!fits_client_side_apply(object)) {
+      const std::string_view options = pvg::ObjectView(object).annotation(kOptionsAnnotation);
+      set_metadata_entry(object, "annotations", kOptionsAnnotation,
+                         pvg::concat({options, options.empty() ? "" : ",", "ServerSideApply=true"}));
+    }
     out.push_back(written_anew(object));
   };
   // Argo CD starts a sync only if an ordinary object differs. The Secret differs after the revert of a commit whose hook has started, and

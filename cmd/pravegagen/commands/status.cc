@@ -21,6 +21,7 @@
 #include "io/inputs.h"
 #include "io/platform.h"
 #include "io/secret_keys.h"
+#include "io/streams_record.h"
 #include "text/trim.h"
 
 namespace cli {
@@ -185,6 +186,7 @@ int ask(const Arguments& given, const Request& request) {
       sleep_for(kPause);
       continue;
     }
+    read_streams_records(connection, watched.objects, read);
     const pravegagen::Result first = watch_status(watched, PVG_FORMAT_JSON);
     const auto left = end - Clock::now();
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {

@@ -4,7 +4,9 @@ import io.pravega.client.stream.RetentionPolicy;
 import io.pravega.client.stream.RetentionPolicy.RetentionType;
 import io.pravega.client.stream.ScalingPolicy;
 import io.pravega.client.stream.StreamConfiguration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A scope or a stream, as model/stream_entries.h writes it: "orders", or "orders/events segments=3 retention=7d replaces=30d". */
@@ -20,16 +22,27 @@ final class Entry {
     final String stream;
     private final Map<String, String> settings = new HashMap<>();
 
-    static final class NotAcknowledged extends RuntimeException {
+    /** Another attempt would have the same result. */
+    static final class Rejected extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        NotAcknowledged(String from, String to) {
-            super("changing the retention from " + from + " to " + to + " can delete events, so the stream is unchanged; "
-                    + "to accept that, set `retention.acknowledgeDataLoss: " + from + " to " + to + "`");
+        Rejected(String reason) {
+            super(reason);
         }
     }
 
-    Entry(String line) {
+    /** A plan adds a comment, and appends the previous settings to a line after " |". */
+    static List<Entry> parseAll(List<String> lines) {
+        List<Entry> entries = new ArrayList<>();
+        for (String line : lines) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                entries.add(new Entry(line.split(" \\|")[0]));
+            }
+        }
+        return entries;
+    }
+
+    private Entry(String line) {
         String[] words = line.split(" ");
         name = words[0];
         String[] parts = name.split("/");
@@ -39,6 +52,10 @@ final class Entry {
             String[] setting = words[i].split("=");
             settings.put(setting[0], setting[1]);
         }
+    }
+
+    boolean declaresScaling() {
+        return settings.containsKey("segments") || settings.containsKey("eventsPerSecond") || settings.containsKey("kilobytesPerSecond");
     }
 
     StreamConfiguration forNewStream() {
@@ -51,7 +68,8 @@ final class Entry {
         RetentionPolicy to = desired.getRetentionPolicy();
         boolean keepsEvents = to == null || (hasType(from, to.getRetentionType()) && to.getRetentionParam() >= from.getRetentionParam());
         if (!keepsEvents && !text(from).equals(settings.get("replaces"))) {
-            throw new NotAcknowledged(text(from), text(to));
+            throw new Rejected("changing the retention from " + text(from) + " to " + text(to) + " can delete events, so the stream is unchanged; "
+                    + "to accept that, set `retention.acknowledgeDataLoss: " + text(from) + " to " + text(to) + "`");
         }
         return desired;
     }

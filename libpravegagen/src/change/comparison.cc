@@ -198,7 +198,7 @@ std::vector<Finding> findings(const Input& input) {
   check_clients(comparison);
   check_startup_inputs(comparison);
   check_retained_volumes(comparison);
-  check_retention(comparison);
+  check_streams(comparison);
   return std::move(comparison.findings);
 }
 

@@ -75,8 +75,8 @@ void check_identities(Comparison& comparison);
 void check_startup_inputs(Comparison& comparison);
 // Checks the changes that cut off clients, or pause them for long.
 void check_clients(Comparison& comparison);
-// Checks the retention of the declared streams.
-void check_retention(Comparison& comparison);
+// Checks the declared scopes and streams.
+void check_streams(Comparison& comparison);
 // Checks the number of servers, and how many of them restart at once.
 void check_replicas(Comparison& comparison);
 // Checks the configuration of a server. `is_in_place` is false if the new server starts with new volumes and replaces the old one.

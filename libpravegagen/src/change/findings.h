@@ -10,6 +10,7 @@
 
 #include "compare/object_difference.h"
 #include "live/ownership.h"
+#include "model/stream_entries.h"
 #include "resources/retention.h"
 #include "schema/context.h"
 #include "text/diagnostic.h"
@@ -72,7 +73,10 @@ struct RetentionLoss {
   bool is_acknowledged = false;
 };
 
-// Returns the changes that can delete events. Both objects are the ConfigMap with the declared streams.
-[[nodiscard]] std::vector<RetentionLoss> retention_losses(const ComparedObject& before, const ComparedObject& after);
+[[nodiscard]] bool is_streams_config(const ComparedObject& object, const ClusterName& cluster);
+// Returns the scopes and streams that the cluster's ConfigMaps among these objects record.
+[[nodiscard]] streams::Entries declared_streams(const std::vector<ComparedObject>& objects, const ClusterName& cluster);
+// Returns the changes that can delete events.
+[[nodiscard]] std::vector<RetentionLoss> retention_losses(const streams::Entries& before, const streams::Entries& after);
 
 }  // namespace pvg::change

@@ -9,9 +9,12 @@
 #include "commands/diff.h"
 #include "commands/status.h"
 #include "compare/object_shapes.h"
+#include "components/tool_annotations.h"
 #include "graph/write_node.h"
 #include "live/views.h"
+#include "operations/steps.h"
 #include "program/settings.h"
+#include "resources/object_names.h"
 
 namespace pvg {
 
@@ -47,7 +50,21 @@ std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
   return out;
 }
 
-enum class Tests : std::uint8_t { none, helm };
+enum class BundleKind : std::uint8_t { kustomization, chart };
+
+Value bundled_tree(const Node& node, const Run& run, BundleKind kind) {
+  Value tree = tree_of(node);
+  // Helm replaces a failed hook only if the next one has the same name.
+  if (kind == BundleKind::chart && node.role == Role::streams_job && !ObjectView(tree).annotation("helm.sh/hook").empty())
+    tree.find("metadata")->set("name", names::streams_job(ObjectView(node.origin->root).name(), ""));
+  // Flux applies any kustomization, and other tools ignore its annotations.
+  if (kind == BundleKind::kustomization && run.mode == Mode::hardened && !run.config.spec.tool) {
+    for (const auto& [key, value] : flux_annotations(node)) {
+      if (ObjectView(tree).annotation(key).empty()) set_metadata_entry(tree, "annotations", key, value);
+    }
+  }
+  return tree;
+}
 
 PolicyState policy_state(const Platform& platform) {
   if (platform.network_policies == NetworkPolicies::none) return PolicyState::if_false;
@@ -100,8 +117,9 @@ class OtherPolicies {
   std::vector<Policies> valid_;
 };
 
-MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string> always, Tests tests) {
-  return [&sources, &options, always = std::move(always), tests,
+MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions& options, std::vector<std::string> always,
+                        BundleKind kind) {
+  return [&sources, &options, always = std::move(always), kind,
           others = OtherPolicies()](const std::vector<std::string>& more) mutable -> std::optional<Variant> {
     std::vector<std::string> settings = always;
     settings.insert(settings.end(), more.begin(), more.end());
@@ -112,8 +130,8 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     if (diagnostics.has_errors()) return std::nullopt;
     Variant out;
     out.warnings = warnings_of(diagnostics);
-    for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, tree_of(node)});
-    if (tests == Tests::helm) {
+    for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, bundled_tree(node, run, kind)});
+    if (kind == BundleKind::chart) {
       if (run.platform.network_policies == NetworkPolicies::none) {
         for (BundleObject& object : out.objects) object.state = PolicyState::if_false;
       } else if (run.mode == Mode::hardened) {
@@ -174,9 +192,10 @@ CompileResult bundle(const std::vector<Source>& sources, const CompileOptions& o
     // What the chart's objects need under Helm, unless another tool is to apply it, as Argo CD does.
     std::vector<std::string> always;
     if (!run.config.spec.tool) always.emplace_back("RenderConfig.spec.for=helm");
-    files = chart_files(chart_content(variants_of(sources, options, std::move(always), Tests::helm), resources), facts_of(resources, run));
+    files = chart_files(chart_content(variants_of(sources, options, std::move(always), BundleKind::chart), resources),
+                        facts_of(resources, run));
   } else {
-    files = kustomization_files(variants_of(sources, options, {}, Tests::none), resources,
+    files = kustomization_files(variants_of(sources, options, {}, BundleKind::kustomization), resources,
                                 run.platform.network_policies != NetworkPolicies::none);
   }
   for (BundleFile& file : files) {

@@ -12,6 +12,7 @@
 #include "effective/graph_rules.h"
 #include "effective/server_rules.h"
 #include "graph/audit.h"
+#include "graph/audit_sizes.h"
 #include "graph/images.h"
 #include "graph/lint_tool.h"
 #include "graph/plain_secrets.h"
@@ -27,6 +28,7 @@
 #include "rules/operator_status.h"
 #include "rules/platform.h"
 #include "rules/rules.h"
+#include "rules/stream_limits.h"
 #include "rules/totals.h"
 #include "rules/zookeeper_clients.h"
 #include "rules/zookeeper_defects.h"
@@ -64,6 +66,12 @@ void check_conflicts(const Run& run, const Compilation& compilation) {
 
 void check_overlay_secrets(const Run& run, const Compilation& compilation) {
   if (run.before_overlays) check_secrets_of_overlays(run.graph, *run.before_overlays, compilation.diagnostics);
+}
+
+// Another error can be the reason for an object's size.
+void check_sizes(const Run& run, const Compilation& compilation) {
+  if (!compilation.diagnostics.has_errors())
+    audit_sizes(run.graph, run.config.document, run.platform.tool, run.mode, compilation.diagnostics);
 }
 
 void check_metadata(const DecodedInput& input, const Compilation& compilation) {
@@ -112,6 +120,7 @@ constexpr Check<DecodedInput> kResourceChecks[] = {
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_authentication_switch(in.program, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_object_references(in.program, in.config.document, c.diagnostics); }},
     {{}, Inputs::new_only, [](auto& in, auto& c) { check_directory_counts(in.program, c.diagnostics); }},
+    {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_stream_limits(in.program, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_zookeeper_defects(in.program, c.diagnostics); }},
     {Mode::hardened, Inputs::new_only, [](auto& in, auto& c) { check_plain_secrets(in.program, in.config.document, c.diagnostics); }},
     {Mode::operators, Inputs::new_only, [](auto& in, auto& c) { check_admission_by_status(in.program, c.diagnostics); }},
@@ -138,6 +147,7 @@ constexpr Check<Run> kObjectChecks[] = {
     {{}, Inputs::new_only, check_overlay_edges},
     {Mode::hardened, Inputs::new_only, check_overlay_secrets},
     {{}, Inputs::all, [](auto& in, auto& c) { audit(in.graph, in.mode, c.diagnostics); }},
+    {{}, Inputs::new_only, check_sizes},
     {{}, Inputs::new_only, [](auto& in, auto& c) { check_graph(in.graph, in.servers(), in.blocked_flows, in.mode, c.diagnostics); }},
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pod_security(in.graph, in.config, in.platform, c.diagnostics); }},
     {Mode::hardened, Inputs::all, [](auto& in, auto& c) { check_pinned(in.config, in.graph, c.diagnostics); }},

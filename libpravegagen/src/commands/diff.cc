@@ -14,6 +14,7 @@
 #include "compare/object_shapes.h"
 #include "compare/server_defaults.h"
 #include "graph/write_node.h"
+#include "live/jobs.h"
 #include "live/ownership.h"
 #include "plan/bookie_heirs.h"
 #include "program/documents.h"
@@ -22,11 +23,6 @@
 namespace pvg {
 
 namespace {
-
-// A Job that takes itself away when it is done is not missed.
-bool is_done_with(const ComparedObject& object) {
-  return object.kind == "Job" && member_at(object.tree, "spec.ttlSecondsAfterFinished") != nullptr;
-}
 
 std::string written(const std::vector<ObjectDifference>& differences, OutputFormat format, Value::List& unmasked) {
   if (format == OutputFormat::text) return differences_text(differences);
@@ -128,7 +124,7 @@ LiveSide live_side(std::vector<ComparedObject> live, const std::vector<std::stri
     wanted[static_cast<std::size_t>(same - wanted.data())].tree = std::move(kept);
   }
   const ObjectIndex there(side.objects);
-  const auto is_missed = [&](const ComparedObject& object) { return !is_done_with(object) || there.find(object) != nullptr; };
+  const auto is_missed = [&](const ComparedObject& object) { return !is_deleted_when_done(object) || there.find(object) != nullptr; };
   const auto done = std::stable_partition(wanted.begin(), wanted.end(), is_missed);
   side.done_jobs.assign(std::make_move_iterator(done), std::make_move_iterator(wanted.end()));
   wanted.erase(done, wanted.end());

@@ -141,12 +141,17 @@ CompileResult printed_for_pravega(std::string_view what, std::vector<Value> (*ob
 
 std::vector<ExpectedWorkload> workloads_of(const Run& run) {
   effective::RenderedServers servers(run.graph);
+  std::map<const Document*, std::string> jobs;
+  for (const Node& node : run.graph.nodes) {
+    if (node.role == Role::size_job || node.role == Role::streams_job) jobs.emplace(node.origin, kube::metadata(node.object).name);
+  }
   std::vector<ExpectedWorkload> out;
   for (const ComparedObject& object : compared_objects(run.graph)) {
     if (object.node->role != Role::workload) continue;
     out.push_back(
         {cluster_of(*object.node->origin, object.namespace_), object.node->component, object.kind, object.name, replicas_of(object)});
     out.back().checksum = template_checksum(object);
+    out.back().job = jobs[object.node->origin];
     if (object.node->component == Component::controller) out.back().tls = controller_tls(*object.node, servers);
     if (object.node->component != Component::segment_store) continue;
     const effective::IndexedServer* stores = servers.indexed(object.node->origin, Component::segment_store);

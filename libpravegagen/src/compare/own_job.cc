@@ -62,7 +62,8 @@ ComparedObject own_job(const ComparedObject& workload, OwnJob job) {
   std::string name = own_job_name(job.instance, job.suffix);
   const Value labels = Value::map({{"app.kubernetes.io/component", job.component},
                                    {"app.kubernetes.io/instance", job.instance},
-                                   {"app.kubernetes.io/managed-by", "pravegagen"}});
+                                   {"app.kubernetes.io/managed-by", "pravegagen"},
+                                   {kNotBackedUpLabel, "true"}});
   Value metadata = Value::map({{"labels", labels}, {"name", name}});
   if (!workload.namespace_.empty()) metadata.set("namespace", workload.namespace_);
   job.spec.set("template", job_pod(at(workload.tree, {"spec", "template"}), job.role, job.container, labels));

@@ -32,6 +32,7 @@ kube::Object size_job(const ZookeeperModel& model, const kube::PodTemplate& serv
   YamlWriter writer(text);
   kube::encode(writer, object);
   out.metadata = metadata(names::zookeeper_size_job(model.cluster, model.workload.replicas, checksum(text)), model.workload, job.labels);
+  out.metadata.labels.set(kNotBackedUpLabel, "true");
   return object;
 }
 

@@ -146,19 +146,30 @@ kube::ObjectMeta& metadata_of(kube::Object& object) {
   return std::visit([](auto& o) -> kube::ObjectMeta& { return o.metadata; }, object);
 }
 
+TextMap flux_annotations(const Node& node) {
+  TextMap out;
+  if (serves_stored_data(node)) out.emplace("kustomize.toolkit.fluxcd.io/prune", "disabled");
+  // A Kustomization can change the Job's immutable pod template without changing its name.
+  if (is_rendered_job(node)) out.emplace("kustomize.toolkit.fluxcd.io/force", "enabled");
+  if (holds_variable(tree_of(node))) out.emplace("kustomize.toolkit.fluxcd.io/substitute", "disabled");
+  return out;
+}
+
 void add_tool_annotations(const Platform& platform, const Foundations& foundations, Graph& graph) {
-  if (platform.tool == Tool::kubectl) return;
+  if (is_plain_apply(platform.tool)) return;
   const std::vector<int> waves = waves_of(graph);
   if (platform.tool == Tool::kpt) return tell_kpt(foundations, waves, graph);
   for (auto each = waves.begin(); Node& node : graph.nodes) {
     const int wave = *each++;
     TextMap& annotations = metadata_of(node.object).annotations;
     if (platform.tool == Tool::argocd) tell_argocd(graph, node, wave, annotations);
-    if (platform.tool == Tool::flux && serves_stored_data(node)) annotations.emplace("kustomize.toolkit.fluxcd.io/prune", "disabled");
-    // A Kustomization can change the Job's immutable pod template without changing its name.
-    if (platform.tool == Tool::flux && is_rendered_job(node)) annotations.emplace("kustomize.toolkit.fluxcd.io/force", "enabled");
-    if (platform.tool == Tool::flux && holds_variable(tree_of(node))) {
-      annotations.emplace("kustomize.toolkit.fluxcd.io/substitute", "disabled");
+    if (platform.tool == Tool::flux) {
+      for (const auto& [key, value] : flux_annotations(node)) annotations.emplace(key, value);
+    }
+    // Helm waits for a hook and reports its failure, but it ignores the result of an ordinary Job.
+    if (platform.tool == Tool::helm && node.role == Role::streams_job) {
+      annotations.emplace("helm.sh/hook", "post-install,post-upgrade,post-rollback");
+      annotations.emplace("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded");
     }
   }
 }

@@ -17,4 +17,7 @@ using Foundations = std::map<const Document*, const Document*>;
 
 void add_tool_annotations(const Platform& platform, const Foundations& foundations, Graph& graph);
 
+// Returns the annotations that keep Flux from pruning, rejecting or altering the object.
+[[nodiscard]] TextMap flux_annotations(const Node& node);
+
 }  // namespace pvg

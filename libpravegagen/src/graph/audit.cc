@@ -124,20 +124,13 @@ TextMap texts_in(const Value& metadata, std::string_view member) {
 // Options of a bookie become variables, which begin with these letters.
 void audit_data(const TextMap& data, Findings& findings) {
   constexpr std::string_view kVariable = "BK_";
-  constexpr std::size_t kMostBytes = 1 << 20;
-  std::size_t bytes = 0;
   for (const auto& [key, text] : data) {
-    bytes += text.size();
     const auto problem = data_key_problem(key);
     if (!problem) continue;
     std::string_view option = key;
     if (option.starts_with(kVariable)) option.remove_prefix(kVariable.size());
     findings.error(Code::illegal_name, findings.path_to_text(option, text),
                    "the key \"" + key + "\" of " + findings.object_text() + " " + *problem);
-  }
-  if (bytes > kMostBytes) {
-    findings.error(Code::refused_value, {"spec"}, findings.object_text() + " would exceed the API server's size limit of 1 MiB",
-                   "remove or shorten large option values");
   }
 }
 

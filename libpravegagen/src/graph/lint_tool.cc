@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "graph/audit_sizes.h"
 #include "resources/spec_access.h"
 #include "value/diagnostic_at.h"
 #include "value/json_writer.h"
@@ -15,7 +16,6 @@ namespace {
 constexpr std::string_view kCheck = "L17";
 constexpr std::string_view kPartOf = "applyset.kubernetes.io/part-of";
 constexpr std::string_view kSubstitute = "kustomize.toolkit.fluxcd.io/substitute";
-constexpr std::size_t kAnnotationBytes = 262'144;  // what all annotations of an object may hold together
 
 // Of one object; empty when the tool takes it.
 LintFinding finding_in(const Value& object, Tool tool) {
@@ -27,12 +27,12 @@ LintFinding finding_in(const Value& object, Tool tool) {
     }
     if (text.find("$$") != std::string::npos) return {kCheck, "", "", "the object contains \"$$\", which Flux replaces with \"$\"" + fix};
   }
-  const bool is_kubectl = tool == Tool::kubectl || tool == Tool::applyset;
+  const bool is_kubectl = is_plain_apply(tool) || tool == Tool::applyset;
   if (is_kubectl && !at(at(object, "metadata"), "labels").text_at(kPartOf).empty()) {
     return {kCheck, "", "metadata.labels[\"" + std::string(kPartOf) + "\"]",
             "`kubectl apply --applyset` sets this label itself and rejects objects that already have it; remove the label"};
   }
-  if (is_kubectl && text.size() > kAnnotationBytes) {
+  if (is_kubectl && tool != Tool::server_side && !fits_client_side_apply(object)) {
     return {kCheck, "", "",
             "the object is too large for the last-applied-configuration annotation (256 KiB); use `kubectl apply --server-side`"};
   }

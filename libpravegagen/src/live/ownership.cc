@@ -184,8 +184,10 @@ bool has_generated_name(const ComparedObject& object, const ClusterName& cluster
       if (has_no_namespace(object) && object.name.ends_with("-" + name)) return true;
     }
   }
-  if (object.kind == ObjectKind::job && cluster.kind == ObjectKind::pravega_cluster && names::is_streams_job(object.name, cluster.name))
-    return true;
+  const bool is_for_streams = object.kind == ObjectKind::job
+                                  ? names::is_streams_job(object.name, cluster.name)
+                                  : object.kind == ObjectKind::config_map && names::is_streams_config(object.name, cluster.name);
+  if (is_for_streams && cluster.kind == ObjectKind::pravega_cluster) return true;
   return object.name.starts_with(cluster.name + "-") && has_variable_name(object, object.name.substr(cluster.name.size()));
 }
 

@@ -11,6 +11,7 @@
 #include "model/placement.h"
 #include "model/security.h"
 #include "resources/component.h"
+#include "text/trim.h"
 
 namespace pvg {
 
@@ -35,12 +36,21 @@ bool uses_native_sidecar(const Value& annotations) {
   });
 }
 
+bool is_of_mesh(const Member& entry) { return entry.key.contains("istio.io/") || entry.key.contains("linkerd.io/"); }
+
+// Whether the label or annotation configures a webhook that adds a sidecar or an agent to the pod.
+bool is_for_injection(const Member& entry) {
+  constexpr std::array<std::string_view, 3> kPrefixes = {"admission.datadoghq.com/", "agent.datadoghq.com/", "telegraf.influxdata.com/"};
+  const std::string key = lower_case(entry.key);
+  // Istio, Linkerd, Kuma, Consul, Vault, App Mesh and OpenTelemetry all use the first word. A mesh uses the second for mere settings.
+  return key.contains("inject") || (key.contains("sidecar") && !is_of_mesh(entry)) ||
+         std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return key.starts_with(prefix); });
+}
+
 bool is_inherited_by_job(const Member& entry, bool stays_in_mesh) {
-  const auto has = [&](std::string_view part) { return entry.key.find(part) != std::string::npos; };
   if (std::ranges::any_of(kServerOnlyPrefixes, [&](std::string_view prefix) { return entry.key.starts_with(prefix); })) return false;
-  // Istio, Linkerd, Kuma, Consul, Vault and OpenTelemetry all request their sidecars with a key that contains this word.
-  if (!has("inject") || entry.value == Value("false") || entry.value == Value("disabled")) return true;
-  return stays_in_mesh && (has("istio.io/") || has("linkerd.io/"));
+  const bool opts_out = entry.value == Value("false") || entry.value == Value("disabled");
+  return !is_for_injection(entry) || opts_out || (stays_in_mesh && is_of_mesh(entry));
 }
 
 // Whether a label selector anywhere in these scheduling rules matches pods by this key.
@@ -60,7 +70,7 @@ bool identifies_servers(const Value& server_spec, std::string_view key) {
 Value job_pod_metadata(const Value& server, const Value& server_spec, JobRole role, const Value& own_labels) {
   const bool stays_in_mesh = role == JobRole::daemon || uses_native_sidecar(at(server, "annotations"));
   const auto is_inherited = [&](const Member& entry) {
-    const bool suits_daemon = entry.key.find("inject") != std::string::npos || entry.key.starts_with("prometheus.io/");
+    const bool suits_daemon = is_for_injection(entry) || entry.key.starts_with("prometheus.io/");
     return (role == JobRole::daemon && suits_daemon) || is_inherited_by_job(entry, stays_in_mesh);
   };
   Value labels;
@@ -72,6 +82,7 @@ Value job_pod_metadata(const Value& server, const Value& server_spec, JobRole ro
     if (is_inherited(annotation)) annotations.set(annotation.key, annotation.value);
   }
   for (const Member& label : members(own_labels)) labels.set(label.key, label.value);
+  if (role != JobRole::daemon) labels.set(kNotBackedUpLabel, "true");
   if (!stays_in_mesh) {
     labels.set(kIstioInjectKey, "false");
     annotations.set("linkerd.io/inject", "disabled");

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "model/platform.h"
 #include "value/value.h"
@@ -14,6 +15,9 @@ enum class JobRole : std::uint8_t {
   server_copy,  // The Job runs the server's own tools, so it keeps all three.
   daemon,       // Like server_copy, but for a pod that never completes. It stays in the servers' service mesh.
 };
+
+// Velero restores an unfinished Job or pod as a new one, which would repeat a step of a change that has ended since.
+inline constexpr std::string_view kNotBackedUpLabel = "velero.io/exclude-from-backup";
 
 // The members of `container` replace those that it inherits from the server's container. `labels` identify the Job.
 [[nodiscard]] Value job_pod(const Value& server_template, JobRole role, const Value& container, const Value& labels);

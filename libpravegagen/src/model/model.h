@@ -361,8 +361,7 @@ struct StreamsModel {
 
   std::string cluster;
   Lifetime lifetime = Lifetime::until_success;
-  std::vector<std::string> entries;  // See stream_entries.h.
-  ConfigModel config;
+  std::vector<ConfigModel> configs;               // See stream_entries.h.
   Component template_of = Component::controller;  // The pod is derived from the pods of this component.
   WorkloadModel workload;                         // It lists what differs from those pods.
   std::string await_script;

@@ -31,6 +31,8 @@ Tool tool_of(std::string_view text) {
   if (text == "flux") return Tool::flux;
   if (text == "kpt") return Tool::kpt;
   if (text == "helm") return Tool::helm;
+  if (text == "terraform" || text == "pulumi") return Tool::terraform;
+  if (text == "server-side") return Tool::server_side;
   return text == "applyset" ? Tool::applyset : Tool::kubectl;
 }
 

@@ -17,7 +17,11 @@ namespace pvg {
 
 enum class PodSecurity : std::uint8_t { restricted, baseline, privileged };
 enum class Mesh : std::uint8_t { none, istio, linkerd };
-enum class Tool : std::uint8_t { kubectl, argocd, flux, kpt, helm, applyset };
+// `server_side` is kubectl with --server-side. `terraform` also stands for Pulumi, because both compare the cluster with their own state.
+enum class Tool : std::uint8_t { kubectl, server_side, argocd, flux, kpt, helm, applyset, terraform };
+
+// Whether the tool only creates and updates objects.
+[[nodiscard]] constexpr bool is_plain_apply(Tool tool) { return tool == Tool::kubectl || tool == Tool::server_side; }
 
 // The annotation that keeps a tool from deleting what is no longer among its objects. kubectl is not in the table: it deletes nothing by
 // itself.

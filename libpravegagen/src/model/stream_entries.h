@@ -1,9 +1,9 @@
 // The declared scopes and streams as lines of text, such as "orders" and "orders/events segments=3 retention=7d replaces=30d". The streams
-// Job gets them as arguments (java/streams/Entry.java), and a ConfigMap records them for the change rules.
+// Job mounts them from ConfigMaps (java/streams/Entry.java), and the change rules read the same ConfigMaps as the record of the last input.
 #pragma once
 
+#include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,22 +14,26 @@ namespace pvg::streams {
 
 inline constexpr std::string_view kContainer = "streams";
 inline constexpr std::string_view kEntriesKey = "entries";
-// With a plain apply, the Job exits if the checksum in the ConfigMap is no longer its own.
+// The Job applies only ConfigMaps that have its own checksum. With a plain apply, it exits if the current checksum differs.
 inline constexpr std::string_view kChecksumKey = "checksum";
 inline constexpr std::string_view kOwnChecksumVariable = "CHECKSUM";
 inline constexpr std::string_view kCurrentChecksumVariable = "CURRENT_CHECKSUM";
 // The backoffLimit of a Job for which a tool or a plan waits.
 inline constexpr std::int32_t kRetries = 2;
 
-// Each scope precedes its streams.
-[[nodiscard]] std::vector<std::string> entries(const std::vector<ScopeSpec>& scopes);
+// Returns the lines in one text for each ConfigMap. Each text fits a client-side apply, also after pending().
+[[nodiscard]] std::vector<std::string> files(const std::vector<ScopeSpec>& scopes);
 
-struct DeclaredRetention {
-  std::optional<Retention> retention;
-  std::optional<Retention> replaces;  // The input acknowledges the change from this retention.
-};
+// The settings of each scope and stream, by "scope" or "scope/stream".
+using Entries = std::map<std::string, std::string, std::less<>>;
 
-// Reads the streams of these lines, by "scope/stream".
-[[nodiscard]] std::map<std::string, DeclaredRetention> retentions(std::string_view lines);
+// Adds the lines to the entries. If the text comes from pending(), it adds the previous entries.
+void read(std::string_view text, Entries& entries);
+
+// Returns the text that a plan stores until the Job has succeeded. The Job reads the new settings in it, and read() the previous ones.
+[[nodiscard]] std::string pending(std::string_view text, const Entries& previous);
+
+// Returns the value of a setting such as "retention", or an empty text.
+[[nodiscard]] std::string_view setting(std::string_view settings, std::string_view name);
 
 }  // namespace pvg::streams

@@ -8,6 +8,7 @@
 #include "guard/permits.h"
 #include "live/views.h"
 #include "operations/steps.h"
+#include "plan/abandoned_jobs.h"
 #include "plan/conflicts.h"
 #include "plan/earlier_releases.h"
 #include "plan/first_policy.h"
@@ -189,6 +190,8 @@ constexpr auto kPlanPasses = std::to_array<void (*)(Draft&)>({
     [](Draft& plan) { check_first_policies(plan.first_policies, plan.objects, plan.main); },
     // --accept applies to all blockers so far. The later passes edit the joined stages.
     join_stages,
+    // A Job is abandoned only if no stage at all refers to it.
+    [](Draft& plan) { delete_abandoned_jobs(plan.objects.clusters, plan.objects.state, plan.out); },
     // The risks of the stages show whether the plan deletes PVCs.
     require_environment,
     // The patches are writes, so they precede the check of the ownership.

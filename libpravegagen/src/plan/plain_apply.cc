@@ -70,7 +70,7 @@ ClusterName owner_of_manifest(const ComparedObject& object, const RolloutInput& 
 
 // A finished Job expires, and the change rules report stored data and removed custom resources.
 void report_remaining_objects(const RolloutInput& input, Tool tool, Diagnostics& diagnostics) {
-  if (std::ranges::count(kPruneGuards, tool, &PruneGuard::tool) > 0) return;
+  if (!is_plain_apply(tool)) return;
   std::vector<const ComparedObject*> gone;
   for (const ObjectDifference& difference : input.differences) {
     const ComparedObject& object = difference.object;

@@ -1,11 +1,9 @@
 #include "plan/rollout.h"
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 #include <utility>
 
-#include "change/findings.h"
 #include "change/volumes.h"
 #include "compare/object_shapes.h"
 #include "compare/server_defaults.h"
@@ -13,117 +11,17 @@
 #include "health/live_state.h"
 #include "health/server_settings.h"
 #include "live/views.h"
-#include "model/stream_entries.h"
 #include "operations/steps.h"
 #include "plan/bookie_removal.h"
 #include "plan/replacement.h"
 #include "plan/rollout_state.h"
 #include "plan/server_jobs.h"
-#include "resources/object_names.h"
+#include "plan/stream_stages.h"
 #include "text/trim.h"
 
 namespace pvg {
 
 namespace {
-
-// The stages that run the streams Job. They come last, because the Job needs the new servers, and because its failure must not delay them.
-
-// The Job of a plain apply never fails, and it disappears when it succeeds. A plan needs to see both results, so it runs a copy.
-ComparedObject awaitable_streams_job(ComparedObject job, std::string_view cluster) {
-  Value& spec = *job.tree.find("spec");
-  if (spec.find("ttlSecondsAfterFinished") == nullptr) return job;
-  job.name = names::streams_job(cluster, "");
-  job.tree.find("metadata")->set("name", job.name);
-  spec.erase("ttlSecondsAfterFinished");
-  spec.set("backoffLimit", streams::kRetries);
-  Value& pod = *spec.find("template")->find("spec");
-  pod.set("restartPolicy", "Never");
-  for (Value& container : pod.find("containers")->items()) {
-    if (!at(container, "env").is_list()) continue;
-    erase_if(container.find("env")->items(), [](const Value& variable) {
-      return variable.text_at("name") == streams::kOwnChecksumVariable || variable.text_at("name") == streams::kCurrentChecksumVariable;
-    });
-  }
-  return job;
-}
-
-class StreamStage {
- public:
-  StreamStage(const ComparedObject& rendered_job, const RolloutInput& input)
-      : rendered_(rendered_job), cluster_(cluster_of(rendered_job)), job_(awaitable_streams_job(rendered_job, cluster_.name)) {
-    for (const ComparedObject& object : input.after) {
-      if (object.node->origin == rendered_.node->origin && object.node->role == Role::streams) config_ = &object;
-    }
-    for (const ComparedObject& object : input.before) {
-      if (is_streams_job(object) && object.name != job_.name) other_jobs_.push_back(&object);
-      if (is_config(object)) previous_config_ = &object;
-    }
-  }
-
-  [[nodiscard]] bool handles(const ComparedObject& object) const { return is_config(object) || is_streams_job(object); }
-
-  [[nodiscard]] bool has_unfinished_job(const LiveState& live) const {
-    const ComparedObject* job = live.find(rendered_);
-    return job != nullptr && !JobView(job).is_complete();
-  }
-
-  // The ConfigMap changes only after the Job has succeeded, so the next plan repeats a stage that was interrupted.
-  [[nodiscard]] Stage stage() const {
-    Stage out = new_stage(Component::controller, concat({"Create or update the scopes and streams of \"", cluster_.name, "\""}));
-    for (const ComparedObject* other : other_jobs_) out.actions.push_back(steps::remove_with_pods(*other));
-    steps::run_job(job_, "applies spec.scopes", std::chrono::minutes(60), out.actions);
-    note_losses(out);
-    if (config_ != nullptr) {
-      out.actions.push_back(previous_config_ == nullptr ? steps::apply({config_}) : steps::change(*config_, config_->tree));
-    }
-    if (job_.name != rendered_.name) out.actions.push_back(steps::remove_with_pods(job_));
-    return out;
-  }
-
- private:
-  void note_losses(Stage& stage) const {
-    if (config_ == nullptr || previous_config_ == nullptr) return;
-    for (const change::RetentionLoss& loss : change::retention_losses(*previous_config_, *config_)) {
-      std::ranges::find_if(stage.actions, [](const Action& action) { return action.is<op::Apply>(); })->is_irreversible = true;
-      stage.notes.push_back(
-          concat({"The retention of ", loss.stream, " changes from ", loss.change.text(), ", so Pravega can delete its older events."}));
-    }
-  }
-
-  [[nodiscard]] bool is_config(const ComparedObject& object) const {
-    return config_ != nullptr && object_key(object) == object_key(*config_);
-  }
-
-  [[nodiscard]] bool is_streams_job(const ComparedObject& object) const {
-    if (object.kind != ObjectKind::job || object.namespace_ != rendered_.namespace_) return false;
-    return object.name == rendered_.name || names::is_streams_job(object.name, cluster_.name);
-  }
-
-  const ComparedObject& rendered_;
-  ClusterName cluster_;
-  ComparedObject job_;
-  const ComparedObject* config_ = nullptr;  // An overlay can remove it.
-  const ComparedObject* previous_config_ = nullptr;
-  std::vector<const ComparedObject*> other_jobs_;
-};
-
-// Removes the differences of the streams Jobs and their ConfigMaps from the input, and returns the stages that resolve them.
-std::vector<Stage> take_stream_stages(RolloutInput& input, const LiveState& live) {
-  std::vector<Stage> out;
-  for (const auto* objects : {&input.after, &input.done_jobs}) {
-    for (const ComparedObject& object : *objects) {
-      if (object.node->role != Role::streams_job) continue;
-      const StreamStage streams(object, input);
-      const bool differs = std::erase_if(input.differences, [&](const ObjectDifference& one) { return streams.handles(one.object); }) > 0;
-      // The controllers of a new installation can lack the streams, although the ConfigMap of a previous one still exists.
-      const bool is_installed = std::ranges::any_of(input.differences, [&](const ObjectDifference& one) {
-        return one.kind == ChangeKind::added && is_workload(one.object) && cluster_of(one.object) == cluster_of(object);
-      });
-      if (differs || is_installed || streams.has_unfinished_job(live)) out.push_back(streams.stage());
-    }
-  }
-  return out;
-}
 
 void treat_as_absent(const ComparedObject& workload, RolloutInput& input) {
   const auto is_same = [&](const ComparedObject& object) { return object_key(object) == object_key(workload); };

@@ -150,7 +150,10 @@ std::string pause_note(Tool tool) {
       return "Flux would revert these stages, so suspend it first (flux suspend kustomization NAME)." + merge +
              "resume Flux (flux resume kustomization NAME).";
     case Tool::helm: return "These stages do not update the Helm release. After the last stage, run `helm upgrade` with the same input.";
+    case Tool::terraform:
+      return "These stages do not update the state of Terraform or Pulumi. After the last stage, render the same input for that tool.";
     case Tool::kubectl:
+    case Tool::server_side:
     case Tool::kpt:
     case Tool::applyset: return {};
   }

@@ -13,6 +13,7 @@
 #include "live/ownership.h"
 #include "live/views.h"
 #include "operations/steps.h"
+#include "plan/abandoned_jobs.h"
 #include "plan/conflicts.h"
 #include "plan/pod_checks.h"
 #include "plan/server_jobs.h"
@@ -141,10 +142,20 @@ class TeardownPlanner {
     }
   }
 
+  // Returns nullptr if the teardown keeps this ConfigMap.
+  [[nodiscard]] const ComparedObject* controller_config(const ClusterMetadata& metadata) const {
+    const auto found = std::ranges::find_if(input_.objects, [&](const ComparedObject& one) {
+      return one.node->component == Component::controller && one.node->role == Role::config_map &&
+             one.namespace_ == metadata.neighbour->namespace_ && cluster_of(one).name == metadata.cluster;
+    });
+    return found == input_.objects.end() ? nullptr : &*found;
+  }
+
   void remove_metadata() {
     const ObjectIndex rendered(input_.objects);
     for (const ClusterMetadata& metadata : used_metadata(input_, out_)) {
-      const ComparedObject job = metadata_job(metadata, input_.platform);
+      const ComparedObject* witness = controller_config(metadata);
+      const ComparedObject job = metadata_job(metadata, witness, input_.platform);
       Stage stage = new_stage(Component::zookeeper, "Delete the metadata of \"" + metadata.cluster + "\" from ZooKeeper");
       stage.warn(Risk::data_loss, "This stage deletes /pravega/" + metadata.cluster +
                                       (metadata.ledgers.empty() ? "" : " and " + metadata.ledgers) + " from ZooKeeper at " +
@@ -157,6 +168,10 @@ class TeardownPlanner {
       if (const ComparedObject* account = rendered.find({ObjectKind::service_account, job.namespace_, name})) {
         stage.actions.push_back(steps::apply({account}));
         stage.actions.back().what += " for the Job";
+      }
+      if (witness != nullptr) {
+        stage.actions.push_back(steps::remove(*witness));
+        stage.actions.back().what += " (the Job deletes nothing while it exists)";
       }
       steps::run_job(job, "deletes the metadata", std::chrono::minutes(30), stage.actions);
       stage.actions.push_back(steps::remove(job));
@@ -358,6 +373,11 @@ Stages teardown(TeardownInput input) {
   }
   if (out.blockers.empty() && !input.delete_data) protect_kept_data(input, rest, out);
   if (!out.stages.empty()) update_records(input, rest, out.stages);
+  std::vector<ClusterName> clusters;
+  for (const ComparedObject& object : rendered) {
+    if (is_workload(object)) clusters.push_back(cluster_of(object));
+  }
+  delete_abandoned_jobs(clusters, rest, out);
   protect_foreign_objects(foreign, rendered, live, out);
 
   return out;

@@ -119,6 +119,7 @@ ComparedObject zookeeper_client_job(const ComparedObject& workload, const Zookee
 #include "shell/zookeeper-cli.sh.inc"
       ;
   const std::string script = shell_script(kFunction, {{"__SERVERS__", scripts::quoted(client.servers)}}) + client.script;
+  constexpr std::int32_t kSecondsToKeep = 600;  // An older result is not trusted.
   const Value amounts = Value::map({{"cpu", "500m"}, {"memory", "512Mi"}});
   Value container = Value::map({{"command", Value::list({"bash", "-c", script})},
                                 {"image", client.image},
@@ -126,7 +127,7 @@ ComparedObject zookeeper_client_job(const ComparedObject& workload, const Zookee
                                 {"name", "metadata"},
                                 {"resources", Value::map({{"limits", amounts}, {"requests", amounts}})}});
   ComparedObject job = own_job(workload, {client.instance, client.suffix, client.component, JobRole::client, std::move(container),
-                                          Value::map({{"backoffLimit", client.retries}})});
+                                          Value::map({{"backoffLimit", client.retries}, {"ttlSecondsAfterFinished", kSecondsToKeep}})});
   add_shared_settings(platform, JobRole::client, job.tree);
   // The Job needs no privileges, even if the servers run without a security context, as they do in operator mode.
   Value& pod = *member_at(job.tree, "spec.template.spec");
@@ -240,17 +241,27 @@ Stages check_teardown(TeardownInput& input, const Ownership& ownership) {
 }
 
 // zkCli.sh writes its log to the same stream as its answer, and it can exit with 0 without an answer.
-ComparedObject metadata_job(const ClusterMetadata& metadata, const Platform& platform) {
+ComparedObject metadata_job(const ClusterMetadata& metadata, const ComparedObject* witness, const Platform& platform) {
   constexpr std::string_view kScript =
 #include "shell/remove-metadata.sh.inc"
       ;
   const std::string node = "/pravega/" + metadata.cluster;
   const std::string ledgers = metadata.ledgers.empty() ? node + "/bookkeeper/ledgers" : metadata.ledgers;
   std::string script = shell_script(kScript, {{"__ZNODE__", scripts::quoted(node)}, {"__LEDGERS__", scripts::quoted(ledgers)}});
-  return zookeeper_client_job(
+  ComparedObject job = zookeeper_client_job(
       *metadata.neighbour,
       {metadata.cluster, "-metadata-removal", names::kMetadataRemovalJob, metadata.image, metadata.servers, std::move(script), 3},
       platform);
+  if (witness == nullptr) return job;
+  Value& pod = *member_at(job.tree, "spec.template.spec");
+  const auto append = [](Value& object, std::string_view list, Value item) {
+    Value::List all = items(at(object, list));
+    all.push_back(std::move(item));
+    object.set(list, std::move(all));
+  };
+  append(pod, "volumes", Value::map({{"configMap", Value::map({{"name", witness->name}, {"optional", true}})}, {"name", "witness"}}));
+  append(pod.find("containers")->items().front(), "volumeMounts", Value::map({{"mountPath", "/etc/pravega-witness"}, {"name", "witness"}}));
+  return job;
 }
 
 std::vector<ComparedObject> other_clusters_jobs(const std::vector<const ComparedObject*>& ensembles, const TeardownInput& input,
@@ -291,7 +302,6 @@ std::vector<ComparedObject> other_clusters_jobs(const std::vector<const Compared
     const std::string_view component = earlier_releases::users_job_component(with_pravega.contains(object_key(*ensemble)));
     out.push_back(zookeeper_client_job(*ensemble, {ensemble->name, "-users", component, server.image, address, std::move(script), 1},
                                        input.platform));
-    out.back().tree.find("spec")->set("ttlSecondsAfterFinished", std::int32_t{600});  // An older result is not trusted.
   }
   return out;
 }

@@ -24,8 +24,9 @@ void check_finished(const ComparedObject& set, const LiveState& live, Stages& ou
 
 [[nodiscard]] std::string unproven_note(const ComparedObject& object);
 
-// Deletes the metadata of a cluster. The Job fails while a bookie of the cluster is still registered.
-[[nodiscard]] ComparedObject metadata_job(const ClusterMetadata& metadata, const Platform& platform);
+// Deletes the metadata of a cluster. The Job fails while a bookie of the cluster is still registered. It also fails while the optional
+// ConfigMap `witness` exists. The teardown deletes that ConfigMap, and every apply recreates it, so an abandoned Job is harmless.
+[[nodiscard]] ComparedObject metadata_job(const ClusterMetadata& metadata, const ComparedObject* witness, const Platform& platform);
 
 enum class GuardedStep : std::uint8_t { deletion, first_policy };
 

@@ -96,7 +96,7 @@ void add_plugin_sources(const PravegaSpec& pravega, const UserSettings& user, co
 }
 
 StreamsModel::Lifetime lifetime_for(Tool tool) {
-  if (tool == Tool::kubectl) return StreamsModel::Lifetime::until_success;
+  if (is_plain_apply(tool)) return StreamsModel::Lifetime::until_success;
   return tool == Tool::argocd || tool == Tool::flux ? StreamsModel::Lifetime::replaced : StreamsModel::Lifetime::pruned;
 }
 
@@ -104,17 +104,18 @@ StreamsModel::Lifetime lifetime_for(Tool tool) {
 
 std::optional<StreamsModel> resolve_streams(const PravegaResource& resource, const Platform& platform, const PravegaModel& servers) {
   StreamsModel job;
-  job.entries = streams::entries(value_or_empty(resource.spec.scopes));
-  if (job.entries.empty()) return std::nullopt;
+  for (std::string& file : streams::files(value_or_empty(resource.spec.scopes))) {
+    job.configs.push_back({names::streams_config(resource.name, job.configs.size()),
+                           instance_labels(App::pravega, "", resource.name, platform),
+                           {{streams::kEntriesKey, std::move(file)}}});
+  }
+  if (job.configs.empty()) return std::nullopt;
   const PravegaSpec& pravega = pravega_of(resource);
   const SegmentStoreModel& stores = servers.segment_store;
   const UserSettings user(resource, Component::segment_store);
   const bool has_tls = controller_has_tls(resource.spec);
   job.cluster = resource.name;
   job.lifetime = lifetime_for(platform.tool);
-  job.config = {names::streams_config(resource.name),
-                instance_labels(App::pravega, "", resource.name, platform),
-                {{streams::kEntriesKey, join(job.entries, "\n") + "\n"}}};
 
   WorkloadModel& workload = job.workload;
   workload.origin = resource.document;

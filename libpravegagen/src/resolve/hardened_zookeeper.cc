@@ -278,7 +278,7 @@ ZookeeperSizeJobModel size_job(const ZookeeperResource& resource, const Zookeepe
   constexpr std::int32_t kKeptSeconds = 600;
   job.backoff_limit = kAttempts;
   // Tools that prune would make an expired Job again and again; they remove the one of another size themselves.
-  if (platform.tool == Tool::kubectl || platform.tool == Tool::helm) job.ttl_seconds_after_finished = kKeptSeconds;
+  if (is_plain_apply(platform.tool) || platform.tool == Tool::helm) job.ttl_seconds_after_finished = kKeptSeconds;
   return job;
 }
 

@@ -240,6 +240,12 @@ constexpr AlertRow kSegmentStore[] = {
 constexpr AlertRow kController[] = {
     {"ControllerNone", "[[ready_count]] < 1 [[unless_new]]", "2m", kCritical, "Pravega [[cluster]] has no ready controller",
      "None of the [[replicas]] controllers is ready, so clients cannot locate segments, and streams cannot be created or scaled."},
+    // The Job of a plain apply never fails, because it retries. A healthy Job waits up to 15 minutes for a controller.
+    {"StreamsNotApplied",
+     "max by (job_name) (kube_job_failed{[[streams_jobs]],condition=\"true\"} or kube_job_status_active{[[streams_jobs]]}) > 0", "20m",
+     kWarning, "The declared streams of Pravega [[cluster]] are not applied",
+     "Job {{ $labels.job_name }} has failed or is still retrying, so scopes and streams can be missing or have other policies than the "
+     "input. Run `pravegagen status` to see the reason."},
     {"ControllerHeapNearlyFull",
      "max by (pod) (min_over_time(sum by (pod) (jvm_memory_used_bytes{[[series]],area=\"heap\"})[15m:1m])) > "
      "[[heap_warning_bytes]]",

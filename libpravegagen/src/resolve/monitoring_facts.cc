@@ -257,6 +257,7 @@ Facts facts_of(const ControllerModel& model, std::string_view cluster, const Eff
                        {"Controller", "controllers", cluster, names::kControllerContainer, kDeploymentReady,
                         label("deployment", "=", workload.name), names::deployment_pods_pattern(workload.name)});
   if (settings.exports_prometheus) facts.set("series", facts.at("pods"));
+  facts.set("streams_jobs", within(workload, label("job_name", "=~", names::streams_jobs_pattern(cluster))));
   facts.set("meaning", "One controller is enough to serve clients, and the remaining controllers take over the work of a missing one.");
   return facts;
 }

@@ -41,7 +41,17 @@ std::string zookeeper_size_job(std::string_view cluster, std::int32_t size, std:
       .substr(0, std::max(kLongestJobName, cluster.size() + 13));
 }
 
-std::string streams_config(std::string_view cluster) { return joined(cluster, "pravega-streams"); }
+std::string streams_config(std::string_view cluster, std::size_t index) {
+  const std::string first = joined(cluster, "pravega-streams");
+  return index == 0 ? first : joined(first, std::to_string(index + 1));
+}
+
+bool is_streams_config(std::string_view name, std::string_view cluster) {
+  const std::size_t dash = name.rfind('-');
+  const bool is_numbered = dash != std::string_view::npos && name.find_first_not_of("0123456789", dash + 1) == std::string_view::npos;
+  // A longer number is more likely the date of a user's copy.
+  return (is_numbered && name.size() - dash <= 4 ? name.substr(0, dash) : name) == streams_config(cluster);
+}
 
 std::string streams_job(std::string_view cluster, std::string_view hash) {
   const std::string name = joined(cluster, "streams");
@@ -108,6 +118,8 @@ std::string deployment_pods_pattern(std::string_view name) {
 std::string claims_pattern(std::string_view template_pattern, std::string_view set_pattern) {
   return joined(template_pattern, set_pods_pattern(set_pattern));
 }
+
+std::string streams_jobs_pattern(std::string_view cluster) { return quoted_pattern(streams_job(cluster, "")) + "(-[0-9a-f]{8})?"; }
 
 std::string zookeeper_size_jobs_pattern(std::string_view cluster) {
   const bool has_whole_hash = zookeeper_size_job(cluster, 100, "00000000").ends_with("-00000000");

@@ -53,7 +53,8 @@ inline constexpr std::string_view kAdminPod = "admin";               // The pod 
 [[nodiscard]] std::string zookeeper_size_job(std::string_view cluster, std::int32_t size, std::string_view hash);
 
 // Hardened mode's own.
-[[nodiscard]] std::string streams_config(std::string_view cluster);
+[[nodiscard]] std::string streams_config(std::string_view cluster, std::size_t index = 0);
+[[nodiscard]] bool is_streams_config(std::string_view name, std::string_view cluster);
 // The name ends with the first eight characters of the hash, which can be empty.
 [[nodiscard]] std::string streams_job(std::string_view cluster, std::string_view hash);
 [[nodiscard]] bool is_streams_job(std::string_view name, std::string_view cluster);
@@ -100,6 +101,7 @@ inline constexpr std::string_view kStorageVolume = "tier2";
 [[nodiscard]] std::string set_pods_pattern(std::string_view set_pattern);  // of a StatefulSet
 [[nodiscard]] std::string deployment_pods_pattern(std::string_view name);
 [[nodiscard]] std::string claims_pattern(std::string_view template_pattern, std::string_view set_pattern);
+[[nodiscard]] std::string streams_jobs_pattern(std::string_view cluster);
 [[nodiscard]] std::string zookeeper_size_jobs_pattern(std::string_view cluster);
 
 // The pod of a StatefulSet, and whatever is named after it.

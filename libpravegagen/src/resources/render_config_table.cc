@@ -393,7 +393,7 @@ const Table& table_of<RenderConfigSpec>() {
                                                     "disables Flux's variable substitution for objects that contain a variable reference.\n"
                                                     "Ignored in operator mode.",
                                              .hardened_default = "kubectl",
-                                             .choices = "kubectl|argocd|flux|kpt|helm|applyset"}),
+                                             .choices = "kubectl|server-side|argocd|flux|kpt|helm|applyset|terraform|pulumi"}),
       field<&RenderConfigSpec::compat>("compat", {.doc = "This field has no effect. Remove it.", .choices = "0.1", .obsolete = true}),
       field<&RenderConfigSpec::overlays>("overlays",
                                          {.doc = "Jsonnet files that modify the rendered manifests, applied in the listed order. Relative "

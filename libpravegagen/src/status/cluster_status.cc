@@ -9,6 +9,7 @@
 #include "resources/limits.h"
 #include "resources/object_names.h"
 #include "status/controller_uri.h"
+#include "status/leftover_jobs.h"
 #include "status/server_report.h"
 #include "status/writable_bookies.h"
 #include "text/formatting.h"
@@ -40,7 +41,12 @@ class Judge {
   Judge(const ClusterName& cluster, const ClusterMembers& members) : members_(members) { out_.cluster = cluster; }
 
   ClusterStatus status() {
+    const std::set<std::string> leftovers = leftover_jobs(members_);
+    for (const std::string& job : leftovers) {
+      find("Job/" + job, {Weight::note, Reason::leftover_job, "another input has replaced this unfinished Job; you can delete it"});
+    }
     for (const ObservedObject* object : members_.objects) {
+      if (leftovers.contains(object->jobs.name)) continue;
       if (object->workload) add_workload(*object);
       if (object->pod && !object->pod->is_going && counts_as_server(object->component)) add_pod(*object);
       if (object->failed_create) add_failed_create(*object, *object->failed_create);

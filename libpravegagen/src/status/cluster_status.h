@@ -27,6 +27,7 @@ struct ExpectedWorkload {
   std::vector<ServiceName> bookie_services = {};
   std::int64_t ensemble_size = 0;
   std::string checksum = {};
+  std::string job = {};          // The name of the size Job or the streams Job of the cluster, if it has one.
   std::optional<bool> tls = {};  // Controllers only: whether they use TLS, if that is known.
 };
 

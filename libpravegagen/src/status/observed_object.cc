@@ -14,6 +14,8 @@
 #include "program/documents.h"
 #include "resources/component.h"
 #include "status/controller_uri.h"
+#include "status/leftover_jobs.h"
+#include "status/needed_secrets.h"
 #include "status/server_report.h"
 #include "text/image_reference.h"
 #include "text/trim.h"
@@ -322,6 +324,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
     observe_health(object.tree, out);
     return out;
   }
+  if (std::optional<ObservedObject> record = observed_job_record(object)) return record;
   const bool is_resource = is_our_group(api_group(object.api_version));
   const Owner owner = is_resource ? Owner{{object.kind, object.namespace_, object.name}, Evidence::marks} : owner_of(object);
   if (owner.evidence == Evidence::hint || owner.cluster.name.empty()) return std::nullopt;
@@ -348,6 +351,7 @@ std::optional<ObservedObject> observed_object(const ComparedObject& object) {
   } else if (!is_resource) {
     return std::nullopt;
   }
+  observe_job_facts(object, out);
   if (out.cluster.kind == ObjectKind::pravega_cluster && out.component != Component::segment_store) observe_controllers(object, out);
   return out;
 }

@@ -77,6 +77,16 @@ struct DataHealth {
   std::optional<std::int64_t> writable_bookies;
 };
 
+// The facts from which leftover_jobs.h decides whether a later input has replaced a Job.
+struct JobFacts {
+  std::string name;          // The name of a Job, which its pods have here too.
+  std::optional<Role> role;  // Only a rendered Job has one.
+  bool expires = false;
+  std::string creation_time;
+  std::string checksum;        // The streams Job and its ConfigMap have one.
+  std::string start_settings;  // A Job and a workload have them.
+};
+
 // Kubernetes reports a failure to provide these only in an Event.
 enum class Awaited : std::uint8_t { nothing, volume, expansion, pod, start };
 
@@ -90,6 +100,7 @@ struct ObservedObject {
   std::optional<ObservedWorkload> workload;
   std::optional<ObservedPod> pod;
   std::optional<DataHealth> data;
+  JobFacts jobs;
   health::State state = health::State::unknown;  // The state of a pod's server.
   bool is_leader = false;                        // The ZooKeeper member leads an ensemble.
   std::string uid;

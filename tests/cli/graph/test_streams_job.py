@@ -42,7 +42,7 @@ def job_of(objects: list[Any]) -> Any:
 @pytest.mark.parametrize(("config", "ca_key"), [({}, "ca-cert"), (CERT_MANAGER, "ca.crt")])
 def test_job_gets_only_the_ca_and_the_client_credentials(pravegagen: pathlib.Path, config: dict[str, Any], ca_key: str) -> None:
     pod = job_of(render(pravegagen, SECURE | {"scopes": SCOPES}, config))["spec"]["template"]["spec"]
-    sources = [volume.get("secret") or volume.get("projected") for volume in pod["volumes"] if "emptyDir" not in volume]
+    sources = [volume.get("secret") or volume.get("projected") for volume in pod["volumes"] if "emptyDir" not in volume and volume["name"] != "pravega-streams"]
     assert sources == [{"secretName": "store-tls", "items": [{"key": ca_key, "path": "ca.crt"}]}]
     variables = [variable for container in pod["initContainers"] + pod["containers"] for variable in container.get("env", [])]
     keys = {reference["key"] for variable in variables if (reference := variable.get("valueFrom", {}).get("secretKeyRef"))}
@@ -68,13 +68,15 @@ def test_scopes_add_two_objects_and_change_no_other(pravegagen: pathlib.Path, co
     assert render(pravegagen, SECURE | {"scopes": []}, config) == without
 
 
-@pytest.mark.parametrize(("tool", "keeps_name"), [("kubectl", False), ("helm", False), ("kpt", False), ("argocd", True), ("flux", True)])
+@pytest.mark.parametrize(("tool", "keeps_name"), [("kubectl", False), ("helm", False), ("kpt", False), ("argocd", True), ("flux", True),
+                                                  ("terraform", False), ("pulumi", False)])
 def test_each_tool_can_run_a_changed_job(pravegagen: pathlib.Path, tool: str, keeps_name: bool) -> None:
     first, second = (job_of(render(pravegagen, {"scopes": scopes}, {"for": tool})) for scopes in (SCOPES, OTHER_SCOPES))
     assert (first["metadata"]["name"] == second["metadata"]["name"]) == keeps_name
     annotations = first["metadata"].get("annotations", {})
     assert ("argocd.argoproj.io/hook-delete-policy" in annotations or "kustomize.toolkit.fluxcd.io/force" in annotations) == keeps_name
     assert first["spec"].get("ttlSecondsAfterFinished") == (0 if tool == "kubectl" else None)
+    assert ("post-upgrade" in annotations.get("helm.sh/hook", "")) == (tool == "helm")
 
 
 def test_summary_adds_the_sizes(pravegagen: pathlib.Path) -> None:
@@ -94,3 +96,41 @@ def test_status_shows_the_reason_until_the_job_succeeds(pravegagen: pathlib.Path
     report = subprocess.run([pravegagen, "status", "--live", "-"], input=live, capture_output=True, text=True, check=False).stdout
     assert f"Job/{owner['name']}" in report
     assert ("a/b: first reason; a/c: second reason" in report) == is_reported
+
+
+def test_script_applies_only_its_own_entries(pravegagen: pathlib.Path, tmp_path: pathlib.Path) -> None:
+    objects = render(pravegagen, {"scopes": [{"name": "orders", "streams": [{"name": f"s{number}"} for number in range(1500)]}]})
+    pod = job_of(objects)["spec"]["template"]["spec"]
+    (volume,) = (one for one in pod["volumes"] if one["name"] == "pravega-streams")
+    for source in volume["projected"]["sources"]:
+        (config,) = (one for one in objects if one["kind"] == "ConfigMap" and one["metadata"]["name"] == source["configMap"]["name"])
+        for item in source["configMap"]["items"]:
+            (tmp_path / item["path"]).parent.mkdir(exist_ok=True)
+            (tmp_path / item["path"]).write_text(config["data"][item["key"]])
+    (main,) = pod["containers"]
+    script = main["command"][-1].replace("/tmp/", f"{tmp_path}/").replace("/etc/pravega-streams", str(tmp_path)).replace("+ 120", "- 1")
+    script = script.replace("/dev/termination-log", "/dev/null").replace("exec java", "exec true")
+    variables = {one["name"]: one["value"] for one in main["env"] if "value" in one}
+    assert subprocess.run(["sh", "-c", script], env=variables, check=False).returncode == 0
+    assert len((tmp_path / "entries").read_text().splitlines()) == 1501
+    (tmp_path / "2/checksum").write_text("outdated")
+    assert subprocess.run(["sh", "-c", script], env=variables, check=False).returncode == 1
+
+
+@pytest.mark.parametrize(("key", "value", "is_inherited"), [
+    ("agent.datadoghq.com/sidecar", "fargate", False), ("admission.datadoghq.com/enabled", "true", False), ("admission.datadoghq.com/enabled", "false", True),
+    ("appmesh.k8s.aws/sidecarInjectorWebhook", "enabled", False), ("telegraf.influxdata.com/class", "app", False), ("tags.datadoghq.com/env", "prod", True)])
+def test_job_requests_no_sidecar(pravegagen: pathlib.Path, key: str, value: str, is_inherited: bool) -> None:
+    spec = {"scopes": SCOPES, "pravega": {"controllerPodLabels": {key: value}, "controllerPodAnnotations": {key: value}}}
+    metadata = job_of(render(pravegagen, spec))["spec"]["template"]["metadata"]
+    assert (key in metadata["labels"], key in metadata["annotations"]) == (is_inherited, is_inherited)
+
+
+def test_bundles_suit_their_tools(pravegagen: pathlib.Path, tmp_path: pathlib.Path) -> None:
+    text = subprocess.check_output([pravegagen, "init", "--size=laptop"], text=True)
+    for output in ("chart", "kustomize"):
+        subprocess.run([pravegagen, "render", f"--set=PravegaCluster.spec.scopes={json.dumps(SCOPES)}", "-o", f"{output}={tmp_path / output}", "-"],
+                       input=text, text=True, check=True)
+    assert all("fluxcd.io/prune: disabled" in (tmp_path / f"kustomize/base/{name}.yaml").read_text() for name in ("zookeeper", "bookie"))
+    (hook,) = (one for one in (tmp_path / "chart/templates/pravega.yaml").read_text().split("\n---\n") if "post-upgrade" in one)
+    assert '\n  name: pravega-streams\n' in hook

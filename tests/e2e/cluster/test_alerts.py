@@ -37,6 +37,7 @@ SCENARIOS = {
         Fault("volumes fill up", partial(alert_faults.filled, percent=85, claims="data-zk-0 ledger-bk-bookie-0 journal-bk-bookie-1 index-bk-bookie-2"),
               "ZookeeperDiskFilling BookieLedgerDiskFilling BookieJournalDiskFilling BookieIndexDiskFilling"),
         Fault("the size Job fails", alert_faults.failed_size_job, "ZookeeperSizeNotWritten"),
+        Fault("the streams Job fails", alert_faults.failed_streams_job, "StreamsNotApplied"),
         Fault("memory is nearly exhausted", alert_faults.held_memory, each("HeapNearlyFull", "MemoryNearLimit"))),
     "disks": (
         Fault("ZooKeeper's disks are slow", alert_faults.slow_disks, "ZookeeperSlowDisk ZookeeperRequestsQueue"),

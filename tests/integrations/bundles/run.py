@@ -44,6 +44,9 @@ def objects(text):
     for each in yaml.load_all(text, LOADER):
         if not each or "helm.sh/hook" in (each["metadata"].get("annotations") or {}):
             continue
+        # A kustomization has Flux's annotations even without --for=flux.
+        annotations = each["metadata"].pop("annotations", None) or {}
+        each["metadata"]["annotations"] = {key: value for key, value in annotations.items() if not key.startswith("kustomize.toolkit.fluxcd.io/")}
         written = json.dumps(each, sort_keys=True)
         written = re.sub(r'(pravegagen.io/checksum": ")[0-9a-f]{16}"', r'\1…"', written)
         written = re.sub(r'(-size-\d+-)[0-9a-f]{8}"', r'\1…"', written)

@@ -163,6 +163,19 @@ cases:
       kube_job_status_start_time{namespace="streams",job_name="zk-size-3-0123abcd"}: _x30 1800x10 stale
     at: 100m
     fires: {ZookeeperSizeNotWritten: [{labels: {job_name: zk-size-3-0123abcd}}]}
+  - name: the streams Job has failed
+    change:
+      kube_job_failed{namespace="streams",job_name="pv-streams",condition="true"}: _x30 1x150
+      kube_job_status_active{namespace="streams",job_name="pv-streams"}: 0x180
+    at: 60m
+    fires: {StreamsNotApplied: [{labels: {job_name: pv-streams}}]}
+  - name: the streams Job of a plain apply keeps retrying
+    change: {'kube_job_status_active{namespace="streams",job_name="pv-streams-0123abcd"}': _x30 1x150}
+    at: 60m
+    fires: {StreamsNotApplied: [{labels: {job_name: pv-streams-0123abcd}}]}
+  - name: the streams Job waits for the first controller
+    change: {'kube_job_status_active{namespace="streams",job_name="pv-streams-0123abcd"}': _x30 1x15 0x130}
+    at: 45m
 
   - name: one bookie is missing, which is no harm yet
     change: {'kube_statefulset_status_replicas_ready{namespace="streams",statefulset="bk-bookie"}': 4x60 3x100}

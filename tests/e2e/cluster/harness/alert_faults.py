@@ -197,6 +197,19 @@ def failed_size_job(site: Deployment) -> Iterator[None]:
 
 
 @contextlib.contextmanager
+def failed_streams_job(site: Deployment) -> Iterator[None]:
+    """The input declares no streams, so a failing copy of the size Job stands in for that Job."""
+    (job,) = [copy.deepcopy(one) for one in site.objects if one["kind"] == "Job" and one["metadata"]["name"].startswith("zk-size-")]
+    (controllers,) = [one["metadata"]["name"] for one in site.objects if one["kind"] == "Deployment" and one["metadata"]["name"].endswith("-controller")]
+    name = job["metadata"]["name"] = controllers.removesuffix("-pravega-controller") + "-streams"
+    job["spec"]["backoffLimit"] = 0
+    job["spec"]["template"]["spec"]["containers"][0]["command"] = ["false"]
+    site.apply(job)
+    yield
+    site.kubectl("delete", "job", name, "--cascade=foreground")
+
+
+@contextlib.contextmanager
 def held_memory(site: Deployment) -> Iterator[None]:
     """One server of each component uses 2% more heap and resident memory than the thresholds of its alerts."""
     jar, manifest = site.cluster.state / "hold.jar", site.cluster.state / "hold.mf"
