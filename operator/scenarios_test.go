@@ -446,12 +446,12 @@ func TestRestartAndReplace(t *testing.T) {
 	})
 }
 
-func TestChangedPassword(t *testing.T) {
+func TestChangedSecret(t *testing.T) {
 	scenario(t, "", func(m *managed) {
-		const secret = "{apiVersion: v1, kind: Secret, metadata: {name: users}, stringData: {password-file: %s}}"
+		const secret = "{apiVersion: v1, kind: Secret, metadata: {name: segment-store-token}, stringData: {pravega.client.auth.method: %s}}"
 		m.apply(fmt.Sprintf(secret, "first"))
-		for _, token := range []string{"controller-token", "segment-store-token"} { // No restart starts while a Secret is missing.
-			m.apply("{apiVersion: v1, kind: Secret, metadata: {name: " + token + "}}")
+		for _, name := range []string{"controller-token", "users"} { // No restart starts while a Secret is missing.
+			m.apply("{apiVersion: v1, kind: Secret, metadata: {name: " + name + "}}")
 		}
 		gallery := strings.ReplaceAll(string(must(os.ReadFile("../examples/gallery/users.yaml"))), "namespace: streams", "namespace: "+m.namespace)
 		m.apply(fmt.Sprintf(tier2, "long-term-storage") + "\n---\n" + gallery)

@@ -13,6 +13,6 @@ spec:
     serverUser: servers
     users:
     - {name: servers, passwordSecret: servers, admin: true}
-    - {name: orders@example.com, passwordSecret: teams, passwordKey: orders, write: [orders, orders.v2], read: [prices]}
+    - {name: orders@example.com, passwordSecret: teams, passwordKey: orders, write: [orders, orders.v2], read: [prices/events]}
     - {name: suspended, passwordSecret: teams, passwordKey: suspended}
   pravega: {longtermStorage: {filesystem: {persistentVolumeClaim: {claimName: tier2}}}}

@@ -12,10 +12,10 @@ spec:
     serverUser: servers
     users:
     - {name: servers, passwordSecret: servers, admin: true, read: [orders]}
-    - {name: "a:b", passwordSecret: teams}
-    - {name: "it's \"me\"", passwordSecret: teams}
-    - {name: jürgen, passwordSecret: teams}
-    - {name: "..", passwordSecret: teams}
+    - {name: "a:b", passwordSecret: team-0}
+    - {name: "it's \"me\"", passwordSecret: team-1}
+    - {name: jürgen, passwordSecret: team-2}
+    - {name: "..", passwordSecret: team-3}
     - {name: servers, passwordSecret: teams, read: ["*", "a b"], write: ["a,READ;prn::*", _system, ""]}
 ---
 apiVersion: pravega.pravega.io/v1beta1
@@ -69,3 +69,19 @@ spec:
     segmentStoreTokenSecret: servers
     serverUser: servers
     users: [{name: servers, passwordSecret: teams, write: [orders]}]
+---
+apiVersion: pravega.pravega.io/v1beta1
+kind: PravegaCluster
+metadata: {name: slips, namespace: streams}
+spec:
+  zookeeperUri: zk-client:2181
+  bookkeeperUri: bk-bookie-headless:3181
+  scopes: [{name: fraud}]
+  authentication:
+    enabled: true
+    controllerTokenSecret: servers
+    segmentStoreTokenSecret: servers
+    serverUser: servers
+    users:
+    - {name: servers, passwordSecret: servers, admin: true}
+    - {name: audit, passwordSecret: servers, read: [fruad]}

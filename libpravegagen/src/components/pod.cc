@@ -1,17 +1,13 @@
 #include "components/pod.h"
 
 #include <algorithm>
-#include <array>
 
 #include "kubernetes/encode.h"
 #include "model/labels.h"
 #include "model/placement.h"
 #include "model/security.h"
-#include "resources/component.h"
 #include "schema/strategic_merge.h"
 #include "text/trim.h"
-#include "value/json_writer.h"
-#include "value/quantity.h"
 
 namespace pvg::build {
 
@@ -259,48 +255,9 @@ std::vector<std::string_view> containers_with_tmp(const WorkloadModel& workload,
   return out;
 }
 
-std::optional<Quantity> amount_of(const Value& resources, std::string_view bound, std::string_view name) {
-  const Value& amount = at(resources, {bound, name});
-  return amount.is_null() ? std::nullopt : Quantity::parse(amount.is_string() ? amount.string() : compact_json(amount));
-}
-
-// Kubernetes sets a missing request to the limit.
-bool is_guaranteed(const Value& resources) {
-  return std::ranges::all_of(std::array{"cpu", "memory"}, [&](std::string_view name) {
-    const std::optional<Quantity> limit = amount_of(resources, "limits", name);
-    return limit && amount_of(resources, "requests", name).value_or(*limit) == *limit;
-  });
-}
-
-bool has_sized_init_container(const kube::PodSpec& generated) {
-  return std::ranges::any_of(generated.init_containers, [](const kube::OrUser<kube::Container>& one) {
-    const auto* container = std::get_if<kube::Container>(&one);
-    return container != nullptr && !container->resources.empty();
-  });
-}
-
-// A pod has the QoS class Guaranteed only if its init containers have it too. They get no more CPU than the server, so the pod's request
-// stays the same.
-void keep_qos_class(const kube::PodSpec& generated, Value& spec) {
-  const Value::List& containers = items(at(spec, "containers"));
-  const auto server = std::ranges::find_if(containers, [](const Value& one) { return is_server_container(one.text_at("name")); });
-  if (server == containers.end() || !is_guaranteed(at(*server, "resources")) || !at(spec, "initContainers").is_list()) return;
-  const Quantity most = *amount_of(at(*server, "resources"), "limits", "cpu");
-  for (Value& container : spec.find("initContainers")->items()) {
-    const auto has_generated_resources = [&](const kube::OrUser<kube::Container>& one) {
-      const auto* own = std::get_if<kube::Container>(&one);
-      return own != nullptr && own->name == container.text_at("name") && own->resources == at(container, "resources");
-    };
-    const std::optional<Quantity> limit = amount_of(at(container, "resources"), "limits", "cpu");
-    if (!limit || std::ranges::none_of(generated.init_containers, has_generated_resources)) continue;
-    for (Member& bound : container.find("resources")->members()) bound.value.set("cpu", std::min(*limit, most).text());
-  }
-}
-
 // Returns the disposable volumes of the final pod. The user's template may have replaced or removed some of them.
 std::vector<std::string> finish_pod_spec(const WorkloadModel& workload, const kube::PodSpec& generated, Value& spec) {
   if (workload.read_only_root) security::make_root_read_only(spec);
-  keep_qos_class(generated, spec);
   const Value before = spec;  // The container names refer to this copy while the pod changes.
   const std::string tmp = security::mount_tmp(containers_with_tmp(workload, generated, before), spec);
   std::vector<std::string> disposable;
@@ -317,8 +274,7 @@ std::vector<std::string> finish_pod_spec(const WorkloadModel& workload, const ku
 
 void finish_pod(const WorkloadModel& workload, kube::PodTemplate& pod) {
   using placement::object_at;
-  const bool resizes_init_containers = has_sized_init_container(pod.spec) && is_guaranteed(workload.pass_through.resources);
-  if (pod.merged.is_null() && workload.pod_patch.is_null() && !workload.read_only_root && !resizes_init_containers) {
+  if (pod.merged.is_null() && workload.pod_patch.is_null() && !workload.read_only_root) {
     if (!workload.disposable_volumes.empty()) {
       pod.metadata.annotations.emplace(kDisposableVolumesAnnotation, join(workload.disposable_volumes, ","));
     }

@@ -43,7 +43,7 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
      "-pravega-controller -pravega-controller-external -pravega-controller-headless -pravega-segmentstore-headless"},
     {"PravegaCluster", "ConfigMap",
      "-pravega-controller -pravega-segmentstore -pravega-segmentstore-users -pravega-logging -pravega-agent -pravega-topology "
-     "-pravega-dashboard -pravega-streams"},
+     "-pravega-dashboard -pravega-streams -pravega-controller-users"},
     {"PravegaCluster", "Secret", "-pravega-secrets"},
     {"PravegaCluster", "PrometheusRule", "-pravega"},
     {"PravegaCluster", "PersistentVolumeClaim PersistentVolume", "-tier2"},

@@ -57,7 +57,7 @@ class TestWatchedInputs(OperatorCase):
         self.change_secret("s3", {"ACCESS_KEY_ID": "b", "SECRET_KEY": "b"}, STORES)
         self.change_secret("files", {"trust.jks": "b"}, STORES)
         self.change_secret("influx", {"password": "b"}, STORES, CONTROLLERS)
-        self.change_secret("servers", {"pravega.client.auth.token": "b"}, STORES, CONTROLLERS)
+        self.change_secret("servers", {"pravega.client.auth.method": "b"}, STORES, CONTROLLERS)
         self.change_secret("zk-extra", {"A": "b"}, "zk")
         self.expect_restart("ConfigMap", "bookie-variables", {"data": {"A": "b"}}, "bk")
         self.expect_restart("ServiceAccount", "stores", {"metadata": {"annotations": {"eks.amazonaws.com/role-arn": "new"}}}, STORES)
@@ -66,11 +66,33 @@ class TestWatchedInputs(OperatorCase):
     def test_other_changes_restart_nothing(self) -> None:
         self.install_readers()
         self.change_secret("s3", {"COMMENT": "no server reads this key"})
+        self.change_secret("servers", {"pravega.client.auth.token": "b"})
+        self.change_secret("users", {"userdata.txt": "b", "userdata.txt.previous": "a"})
         self.change_secret("controller-tls", {"controller01.pem": "renewed"})
         self.change_secret("store-tls", {"segmentstore01.pem": "renewed"})
         for kind, name in (("Secret", "s3"), ("ServiceAccount", "stores")):
             self.expect_restart(kind, name, {"metadata": {"annotations": {"team": "streams"}}})
         self.assert_ready()
+
+    def test_passwords_restart_nothing(self) -> None:
+        """The option makes the controllers mount the entire Secret of the password file."""
+        for name, values in (SECRETS | {"admin": {"password": "a"}}).items():
+            self.store("Secret", name, data=encoded(values))
+        users = [{"name": "admin", "passwordSecret": "admin", "admin": True}, {"name": "late", "passwordSecret": "late"}]
+        options = {"controller.security.pwdAuthHandler.accountsDb.location": "/etc/auth-passwd-volume/userdata.txt"}
+        self.install(resource(ZK), resource(BK), resource(PV, authentication=AUTHENTICATION, pravega={"options": options}))
+        self.change_secret("users", {"userdata.txt": "b", "userdata.txt.previous": "a"})
+        self.change_secret("users", {"plugin.properties": "a"}, CONTROLLERS)
+        spec = {"authentication": {"serverUser": "admin", "users": users}, "pravega": {"options": None, "influxDBSecret": {"secret": "influx"}}}
+        self.expect_restart(*PV, {"spec": spec}, STORES, CONTROLLERS)
+        self.change_secret("admin", {"password": "b", "password.previous": "a"})
+        self.change_secret("users", {"userdata.txt": "c"})
+        self.assertEqual(self.restarted_pods(lambda: self.store("Secret", "late", data=encoded({"password": "a"}))), [])
+        self.cluster.objects.pop(("Secret", "admin"))
+        self.assertEqual(self.restarted_pods(lambda: self.store("Secret", "admin", data=encoded({"password": "c"}))), [])
+        self.assert_ready()
+        self.cluster.objects.pop(("Secret", "admin"))
+        self.change_secret("influx", {"password": "b"})  # No server could start again.
 
     def test_restart_waits_for_a_missing_secret(self) -> None:
         self.install_readers()

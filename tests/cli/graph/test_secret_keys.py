@@ -33,7 +33,7 @@ def test_keys_of_every_pod(workspace: Any, has_issuer: bool) -> None:
         return authority | ({"tls.crt", "tls.key", "keystore.jks"} if has_issuer else {f"{server}.{ending}" for ending in ("pem", "key.pem", "jks")})
 
     expected = {"zookeeper": TRUST | {"keystore.jks"}, "size": set(), "metadata": set(), "check": LOGIN, "admin": TRUST | LOGIN | STORAGE | authority,
-                "pravega-controller": SERVER | certificate("controller01") | {"userdata.txt", "controllerauthdata.txt"},
+                "pravega-controller": SERVER | certificate("controller01") | {"userdata.txt", "userdata.txt.previous", "controllerauthdata.txt"},
                 "pravega-segmentstore": SERVER | certificate("segmentstore01") | STORAGE}
     pods = pods_of(workspace, workspace.deployment("a.yaml", SHARED | (CERT_MANAGER if has_issuer else {})), 5)
     # The other pods are the bookies, AutoRecovery and the Jobs that run BookKeeper's shell.
@@ -57,4 +57,4 @@ def test_copies_lack_the_secret_of_a_sidecar(workspace: Any) -> None:
 def test_input_that_names_its_own_files_gets_every_key(workspace: Any) -> None:
     settings = SHARED | {f"{PRAVEGA} controllerjvmOptions": ["-Dcontroller.auth.userPasswordFile=/etc/auth-passwd-volume/password-file"]}
     volumes = pods_of(workspace, workspace.deployment("a.yaml", settings), 5)["pravega-controller"]["spec"]["volumes"]
-    assert [one["name"] for one in volumes if "secret" in one and "items" not in one["secret"]] == ["auth-passwd-secret"]
+    assert [one["name"] for one in volumes if "secret" in one and "items" not in one["secret"]] == ["auth-passwd-secret", "auth-passwd-required"]

@@ -16,9 +16,10 @@ from harness.certificates import secret
 from harness.cluster import Daemon
 from harness.deployment import Deployment
 from harness.load import Client
+from harness.manual import block
 from harness.outcomes import check_equal, report, require, timed, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, CONFIG, CONTROLLER, PV, STORES, ZK, Settings, containers, copies
+from harness.settings import BK, CONFIG, CONTROLLER, FAST_SCALING, PV, STORES, ZK, Settings, containers, copies
 from harness.shipped_images import import_image
 from harness.writers import starts
 
@@ -26,6 +27,7 @@ from harness.writers import starts
 SCOPES = {"orders": "orders", "first.team@example.com": "a.b", "second": "a-b", "fourth": "fourth"}
 PASSWORDS = {"first.team@example.com": " it's \"quoted\": $(x) \\ ", "second": "pässwörd 密码 🔑", "fourth": "four", "auditor": "reads"}
 LONGEST_WAIT = 3
+LONGEST_DELAY = 120  # The seconds until a changed Secret must be in effect.
 HOOK_POD = "default-pravegagen"  # Argo CD recreates it in every sync.
 
 
@@ -45,6 +47,13 @@ class Access(Client):
     program = "Access"
 
 
+def stop_writer(name: str, writer: Client, since: float) -> None:
+    result = writer.stop()
+    wait = max(one["sample"]["wait"] for one in writer.history(2000) if one["sample"]["time"] > since)
+    report(f"{name}: {result['sample']['verified']} events are verified, and the longest wait is {wait} s")
+    require(wait <= LONGEST_WAIT, f"{name} waited for {wait} s")
+
+
 class Teams:
     """Edits the production file as a pull request would."""
 
@@ -57,8 +66,7 @@ class Teams:
 
     def create_secrets(self) -> None:
         self.site.types(self.secret_commands + "\n")
-        orders = base64.b64decode(self.site.get("secret", "pravega-orders")["data"]["password"]).decode()
-        self.passwords = {"orders": orders, **PASSWORDS}
+        self.passwords = {"orders": self.password_in("pravega-orders"), **PASSWORDS}
 
     def extend(self, users: list[Any], scopes: list[Any]) -> None:
         spec = list(yaml.safe_load_all((self.site.folder / "cluster.yaml").read_text()))[-1]["spec"]
@@ -94,6 +102,26 @@ class Teams:
         expected = [f"{name} {access} {SCOPES[name]}" for name in teams for access in ("read", "write")]
         check_equal("each team has only its own scope", sorted(found["allowed"]), sorted([*expected, *also]))
 
+    def await_logins(self, what: str, expected: dict[tuple[str, str], bool]) -> None:
+        """Waits until each controller accepts or rejects each pair of a name and a password."""
+        def is_accepted(address: str, name: str, password: str) -> bool:
+            status = self.site.cluster.inside("curl", "-sk", "--noproxy", "*", "-m", "20", "-o", "/dev/null", "-w", "%{http_code}",
+                                              "-u", f"{name}:{password}", f"https://{address}:10080/v1/scopes/orders").strip()
+            require(status in ("200", "401", "403"), f"the controller {address} answers with the status {status}")
+            return status != "401"
+
+        addresses = [pod["status"]["podIP"] for pod in self.site.pods() if pod["metadata"]["labels"].get("component") == "pravega-controller"]
+        require(len(addresses) == 2, f"the controllers are {addresses}")
+        with timed(what):
+            wait_until(what, LONGEST_DELAY, lambda: ", ".join(f"{login[0]} on {address}" for login, result in expected.items() for address in addresses
+                                                             if is_accepted(address, *login) != result))
+
+    def password_in(self, name: str) -> str:
+        return base64.b64decode(self.site.get("secret", name)["data"]["password"]).decode().rstrip("\r\n")
+
+    def follow_manual(self, step: str, secret_name: str) -> None:
+        self.site.types(block("secrets.md", "sh", step).replace("secret orders", f"secret {secret_name}"))
+
     def add_fourth(self, commit: Callable[[], object], *also: str) -> None:
         """The three other teams write and read during the change."""
         writers = {name: self.writer(name) for name in self.names if name in SCOPES}
@@ -107,10 +135,7 @@ class Teams:
         restarted = [pod for pod, start in before.items() if after.get(pod) != start and pod != HOOK_POD]
         require(len(restarted) == 2 and all(pod.startswith(CONTROLLER) for pod in restarted), f"these pods restarted: {restarted}")
         for name, writer in writers.items():
-            result = writer.stop()
-            wait = max(one["sample"]["wait"] for one in writer.history(2000) if one["sample"]["time"] > since[name])
-            report(f"{name}: {result['sample']['verified']} events are verified, and the longest wait is {wait} s")
-            require(wait <= LONGEST_WAIT, f"{name} waited for {wait} s")
+            stop_writer(name, writer, since[name])
         self.check_access(*also)
 
 
@@ -134,16 +159,66 @@ def test_production_file(site: Deployment) -> None:
         site.run("status --wait=5m")
         teams.writer("orders", "events").stop()
     site.types(f"{site.command('status --check-job')} | kubectl create -f -\nkubectl wait --for=condition=complete job/pravega-stream-check --timeout=5m\n")
+    site.types(block("clients.md", "sh", "create secret"))
+    application = {key: base64.b64decode(value).decode() for key, value in site.get("secret", "application")["data"].items()}
+    require(application["pravega_client_auth_token"] == teams.login("orders") and "CERTIFICATE" in application["ca.crt"], "the client's Secret is wrong")
     teams.add_others()
     teams.add("auditor", read=["orders"])
     site.apply(secret("unusable", {"empty": b"\n", "binary": b"\xff\xfe"}))
     teams.extend([{"name": "absent", "passwordSecret": "absent", "admin": True},
                   *({"name": key, "passwordSecret": "unusable", "passwordKey": key, "admin": True} for key in ("empty", "binary", "unlisted"))], [])
     commit()
-    site.status_shows("UserDisabled", "absent, binary, empty, unlisted", never="exit code")
+    site.status_shows(*(f"UserDisabled: user {name} cannot log in" for name in ("absent", "binary", "empty", "unlisted")), never="exit code")
     teams.add_fourth(commit, "auditor read orders")
     site.kubectl("patch", "secret", "pravega-servers", "--type=json", "-p", '[{"op": "remove", "path": "/data/password"}]')
     site.status_shows("Secret pravega-servers lacks the key password")
+
+
+@on(Setup(2, prepare=start_cert_manager))
+def test_passwords_follow_their_secrets(site: Deployment) -> None:
+    """While three teams write, a Secret arrives late, a team and the servers rotate their passwords, and a Secret is deleted. No pod restarts."""
+    teams = Teams(site, SMALLEST | FAST_SCALING)
+    teams.create_secrets()
+    teams.add_others()
+    teams.extend([{"name": "late", "passwordSecret": "late", "admin": True}], [])
+    site.apply_manifests()
+    site.await_installation()
+    site.run("status --wait=5m")
+    site.status_shows("UserDisabled: user late cannot log in: Secret late does not exist", never="exit code")
+    writers = {name: teams.writer(name) for name in teams.names}
+    for writer in writers.values():
+        writer.await_writes(writer.written() + 100)
+    before, since = starts(site), {name: writer.progress()["sample"]["time"] for name, writer in writers.items()}
+    secrets = {"orders": "pravega-orders", "servers": "pravega-servers"}
+    old = {name: teams.password_in(secret_name) for name, secret_name in secrets.items()}
+    teams.await_logins("the first passwords", {("late", "arrived"): False} | dict.fromkeys(old.items(), True))
+
+    site.apply(secret("late", {"password": "arrived"}))
+    for secret_name in secrets.values():
+        teams.follow_manual("--rawfile", secret_name)
+    new = {name: teams.password_in(secret_name) for name, secret_name in secrets.items()}
+    teams.await_logins("a late Secret and two new passwords", dict.fromkeys([("late", "arrived"), *old.items(), *new.items()], True))
+    site.status_shows(never="UserDisabled")
+    teams.passwords |= new
+    successor = teams.writer("orders", "probe")
+    successor.await_writes(successor.written() + 100)
+    stop_writer("orders", writers["orders"], since["orders"])
+    writers["orders"], since["orders"] = successor, successor.progress()["sample"]["time"]
+
+    for secret_name in secrets.values():
+        teams.follow_manual("kubectl patch", secret_name)
+    site.kubectl("delete", "secret", "late")
+    teams.await_logins("a deleted Secret and two revoked passwords",
+                       dict.fromkeys([("late", "arrived"), *old.items()], False) | dict.fromkeys(new.items(), True))
+    site.variables = {"CLIENT_USER": "servers", "CLIENT_PASSWORD": new["servers"]}
+    with timed("the servers write watermarks and scale a stream with their new password"):
+        site.client("create", "watermark", "scale")
+    for name, writer in writers.items():
+        stop_writer(name, writer, since[name])
+    after = starts(site)
+    check_equal("no server restarts", [pod for pod, start in before.items() if after.get(pod) != start and not pod.startswith("load-")], [])
+    logs = "".join(site.log(pod) for pod in after if pod.startswith("pravega-"))
+    require(not any(password in logs for password in (*old.values(), *new.values())), "a log contains a password")
 
 
 @on(Setup(2, prepare=start_cert_manager, policies=True))

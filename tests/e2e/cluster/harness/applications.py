@@ -50,15 +50,15 @@ class Programs:
         """The user `application` has write access to the scope `demo`."""
         cert_manager.start(self.site.cluster)
         cert_manager.create_issuer(self.site)
-        self.site.types(block("secrets.md", "sh", "generic servers") + "cp orders.password application.password\n"
-                        "kubectl get secret servers -o jsonpath='{.data.password}' | base64 -d >admin.password\n")
+        self.site.types(block("secrets.md", "sh", "generic servers"))
         authentication = yaml.safe_load(block("secrets.md", "yaml", "serverUser"))["authentication"]
         authentication.update(serverUser="admin", users=[{"name": "admin", "passwordSecret": "servers", "admin": True},
                                                          {"name": "application", "passwordSecret": "orders", "write": ["demo"]}])
         self.site.settings = dict(SETTINGS)
         change_pravega(self.site, {"authentication": authentication, **yaml.safe_load(block("tls.md", "yaml", "controllerSecret"))})
-        secret = block("clients.md", "sh", "create secret")
-        self.site.types(secret + secret.replace("application", "admin"))
+        command = block("clients.md", "sh", "create secret").replace("pravega-controller-tls", "controller-tls")
+        for user, secret in (("application", "orders"), ("admin", "servers")):
+            self.site.types(command.replace("application", user).replace("pravega-orders", secret).replace("orders:", f"{user}:"))
 
     def start(self, name: str, script: str, user: str = "application", image: str = "test/client:1") -> None:
         """The test images have only a part of Python's standard library."""
