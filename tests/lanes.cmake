@@ -110,8 +110,8 @@ lane_test(azure-growth NEEDS servers LOCKS maven COMMAND ${python} tests/differe
 lane_test(server-jar-current NEEDS servers LOCKS maven COMMAND sh -c
   "\"$@\" | cmp - libpravegagen/src/model/server_jar.inc && \"$@\" streams | cmp - libpravegagen/src/model/streams_jar.inc" sh
   ${python} scripts/generate/server-jar)
-lane_test(identity-check SECONDS 300 NEEDS root go node servers LOCKS maven servers-3
-  COMMAND ${python} ${pytest} tests/e2e/cluster/test_identity_check.py)
+lane_test(identity-check SECONDS 600 NEEDS root go node servers LOCKS maven servers-3
+  COMMAND ${python} ${pytest} tests/e2e/cluster/test_identity_check.py tests/e2e/cluster/test_storage_copies.py)
 lane_test(agent-patches SECONDS 900 NEEDS root go node servers LOCKS maven servers-3
   COMMAND ${python} ${pytest} -s tests/e2e/cluster/test_agent_patches.py tests/e2e/cluster/test_streams_program.py tests/e2e/cluster/test_patch_failures.py)
 lane_test(passwords SECONDS 600 NEEDS root go node servers LOCKS maven servers-3

@@ -19,10 +19,14 @@ import java.util.stream.Collectors;
  * The classes of this package must run with Pravega 0.10 to 0.13. scripts/generate/server-jar compiles them.
  */
 public final class Agent {
+    private static boolean hasRun;
+
     private Agent() {}
 
     /** Other programs in the pod, such as the admin CLI, get the same JVM options and are left alone. */
     public static void premain(String ignored, Instrumentation jvm) throws IOException {
+        if (hasRun) return;  // The option can be in several variables.
+        hasRun = true;
         String main = System.getProperty("sun.java.command", "").split(" ")[0];
         // The patches come first, because everything else loads classes that they change.
         if (main.equals("io.pravega.controller.server.Main")) {
@@ -33,7 +37,7 @@ public final class Agent {
             Patches.apply(jvm, "segment-store", () -> SegmentStoreCheck.hasAuthentication());
             IdentityCheck.pass(SegmentStoreCheck::new);
             AuthPlugins.install(false);
-            DirectMemoryWatch.start();
+            repeat("direct-memory-watch", DirectMemoryWatch.INTERVAL_SECONDS, new DirectMemoryWatch());
         }
     }
 

@@ -1,7 +1,7 @@
 package pravegagen;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
@@ -12,8 +12,8 @@ final class ContainerLogs {
     // The containers that hold no system segment can start a little later.
     private static final long GRACE_MILLIS = 10_000;
 
-    /** The serialized list of ledgers of each log. */
-    final List<byte[]> contents = new ArrayList<>();
+    /** The serialized list of ledgers of each segment container's log. */
+    final Map<Integer, byte[]> contents = new TreeMap<>();
     private final long latestOriginal;
     private int count;
     private int originalCount;
@@ -34,7 +34,7 @@ final class ContainerLogs {
             byte[] data = metadata.read(path + "/" + name, stat);
             if (stat.getNumChildren() > 0) visit(metadata, path + "/" + name, level + 1);
             if (data == null || data.length == 0) continue;
-            contents.add(data);
+            contents.put(Integer.parseInt(name), data);
             depth = level;
             int end = Integer.parseInt(name) + 1;
             count = Math.max(count, end);

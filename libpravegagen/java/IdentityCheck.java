@@ -52,7 +52,7 @@ final class IdentityCheck {
         return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - nanoTime);
     }
 
-    private static String describe(Throwable error) {
+    static String describe(Throwable error) {
         Throwable cause = error;
         while (cause.getCause() != null) cause = cause.getCause();
         return (cause == error ? String.valueOf(error.getMessage()) : error.getMessage() + ": " + cause).replace('\n', ' ');

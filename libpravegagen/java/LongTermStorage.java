@@ -33,8 +33,9 @@ final class LongTermStorage implements AutoCloseable {
     static final String MARKER = "_system/cluster.identity";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** The settings that select the bucket or volume. An endpoint can change while the data stays in place, so it is omitted. */
+    /** The settings that select the bucket or volume on the server. */
     final String location;
+    final String endpoint;
     private final ChunkedSegmentStorage adapter;
     private final ChunkStorage chunks;
 
@@ -52,6 +53,15 @@ final class LongTermStorage implements AutoCloseable {
         String claim = System.getenv("STORAGE_CLAIM");
         if (claim != null) parts.add("claimName=" + claim);
         location = parts.isEmpty() ? type : String.join(", ", parts);
+        endpoint = StorageEndpoint.of(config, type);
+    }
+
+    static String place(String endpoint, String location) {
+        return endpoint.isEmpty() ? location : "endpoint=" + endpoint + ", " + location;
+    }
+
+    String place() {
+        return place(endpoint, location);
     }
 
     /** Returns null if the storage keeps no data, or if its plugin has only the rolling layout. */
@@ -124,7 +134,7 @@ final class LongTermStorage implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "long-term storage (" + location + ")";
+        return "long-term storage (" + place() + ")";
     }
 
     @Override

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  */
 final class Patches {
     private static final String WAIVER = "pravegagen.waivePatches";
-    // `status` reads the last 11 minutes of a log, so a running server repeats its failures (health/agent_log.cc).
-    private static final int REPEAT_SECONDS = 300;
+    // `status` reads only the end of a log, so a running server repeats its failures (status/server_report.h).
+    private static final int REPEAT_SECONDS = 60;
 
     private static final class Row {
         final String name;

@@ -19,10 +19,12 @@ import java.util.concurrent.ScheduledExecutorService;
  *
  * The first store records the identity in three steps: it reserves an ID in ZooKeeper, writes the marker, and adds the settings to the znode.
  * No store starts before the last step. If the first one is killed, another one continues with the same ID.
+ * The exception is an existing cluster whose storage is full: its stores start after the first step, because only they can delete data.
  */
 final class SegmentStoreCheck implements IdentityCheck.Check {
     private static final String OVERRIDE = "pravegagen.acceptIdentity";
     private static final String LOCATION = "location";
+    private static final String ENDPOINT = "endpoint";  // Release 0.3.0 does not record it.
     private static final String LOGS_PATH = "bookkeeper.zk.metadata.path";
     private static final String LOGS_DEPTH = "bookkeeper.zk.metadata.hierarchy.depth";
     private static final String DATA_LOG = "pravegaservice.dataLog.impl.name";
@@ -34,6 +36,7 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
     private static final long SETTLE_MILLIS = 1_000;
     // A network file system remembers for up to a minute that a file was missing.
     private static final long CACHE_SECONDS = 65;
+    private static final int MARKER_ATTEMPTS = 10;
 
     private final ServiceBuilderConfig config = serverConfig();
     private final ServiceConfig service = config.getConfig(ServiceConfig::builder);
@@ -42,6 +45,8 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
     private final Metadata metadata = new Metadata(service.getZkURL(), service.getClusterName());
     private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(2);
     private LongTermStorage storage; // This stays null if the storage cannot have a marker.
+    private StorageProof proof;  // This stays null unless a proof is needed.
+    private int failedMarkers;
     private long ownVersion = -1;
     private long incompleteVersion = -1;
     private long incompleteSince;
@@ -97,14 +102,15 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
                 LOGS_DEPTH, Integer.toString(bookies.getZkHierarchyDepth())));
     }
 
-    private String location() {
-        return storage == null ? "" : storage.location;
+    private static String recordedPlace(Identity identity) {
+        return LongTermStorage.place(identity.get(ENDPOINT), identity.get(LOCATION));
     }
 
     private Map<String, String> record() {
         Map<String, String> record = settings();
         record.put(Identity.NAMESPACE, Identity.ownNamespace());
-        record.put(LOCATION, location());
+        record.put(LOCATION, storage == null ? "" : storage.location);
+        record.put(ENDPOINT, storage == null ? "" : storage.endpoint);
         return record;
     }
 
@@ -115,11 +121,11 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
         if (marker == null || marker.isEmpty() && identity.exists()) return false;
         String id = marker.getProperty(Identity.ID, "unknown");
         if (id.equals(identity.get(Identity.ID))) return true;
-        String owner = "Long-term storage (" + location() + ") belongs to the cluster " + id + ", which was created in the namespace "
+        String owner = "Long-term storage (" + storage.place() + ") belongs to the cluster " + id + ", which was created in the namespace "
                 + marker.getProperty(Identity.NAMESPACE) + " with " + CLUSTER_NAME + "=" + marker.getProperty(CLUSTER_NAME) + " and ZooKeeper at "
                 + marker.getProperty(ZOOKEEPER) + ". ";
         if (!identity.isComplete()) throw unknownData(owner + "But " + metadata + " has no record of that cluster.");
-        throw new Refusal(owner + "But " + metadata + " has the cluster " + identity.get(Identity.ID) + ", which uses " + identity.get(LOCATION)
+        throw new Refusal(owner + "But " + metadata + " has the cluster " + identity.get(Identity.ID) + ", which uses " + recordedPlace(identity)
                 + ". Set spec.pravega.longtermStorage, spec.zookeeperUri and " + CLUSTER_NAME + " to their previous values.");
     }
 
@@ -133,7 +139,7 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
         if (storage == null || !usesBookies || !storage.hasContainerFiles()) return;
         metadata.sync();
         if (!metadata.children(logsPath).isEmpty()) return;
-        throw unknownData("Long-term storage (" + location() + ") contains Pravega data, but " + metadata + " has no segment containers.");
+        throw unknownData("Long-term storage (" + storage.place() + ") contains Pravega data, but " + metadata + " has no segment containers.");
     }
 
     private void verify(Identity identity, boolean hasMarker) throws Exception {
@@ -151,26 +157,45 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
             throwUnlessAccepted(doubt, identity.get(Identity.ID) + identity.version());
         }
         if (!hasRun) requireNoFilesWithoutLogs(identity.get(LOGS_PATH));
-        if (!hasMarker) writeMarker(identity);
+        if (!hasMarker && !writeMarker(identity, hasRun)) return;
         // This write also ends the validity of an override.
         if (!hasMarker || record().entrySet().stream().anyMatch(one -> !identity.get(one.getKey()).equals(one.getValue()))) identity.write(record());
     }
 
     private void requireSamePlace(Identity identity, boolean hasMarker) throws Exception {
-        String recorded = identity.get(LOCATION);
-        boolean hasMoved = !recorded.equals(location());
         if (!identity.get(Identity.NAMESPACE).equals(Identity.ownNamespace())) throw identity.otherNamespace();
+        if (storage == null) return;
+        String recorded = recordedPlace(identity);
+        boolean isSameEndpoint = identity.get(ENDPOINT).equals(storage.endpoint);
+        boolean hasMoved = !identity.get(LOCATION).equals(storage.location) || !isSameEndpoint && !identity.get(ENDPOINT).isEmpty();
         if (!hasMarker) {
-            throw new Refusal("Long-term storage (" + location() + ") lacks the marker " + LongTermStorage.MARKER + " of the cluster "
+            throw new Refusal("Long-term storage (" + storage.place() + ") lacks the marker " + LongTermStorage.MARKER + " of the cluster "
                     + identity.get(Identity.ID) + (hasMoved
                     ? ", whose data is in " + recorded + ". Set spec.pravega.longtermStorage to its previous value."
                     : ". The storage was emptied or replaced, or the segment stores do not share it. Bring back the original volume or bucket."));
         }
         // A copy has the marker too, but it lacks whatever the running stores have written since.
-        if (hasMoved && !metadata.children("/cluster/hosts").isEmpty()) {
-            throw new Refusal("Long-term storage (" + location() + ") is a copy of " + recorded + ", to which other segment stores still write."
+        if (hasMoved && hasOtherStores()) {
+            throw new Refusal("Long-term storage (" + storage.place() + ") is a copy of " + recorded + ", to which other segment stores still write."
                     + " Set spec.pravega.longtermStorage to its previous value. To move the data, stop the cluster before you copy it.");
         }
+        // If no endpoint is recorded, this start can be the one that changes it.
+        if ((hasMoved || !isSameEndpoint) && usesBookies && isChunked()) requireLoggedChunks(new ContainerLogs(metadata, identity.get(LOGS_PATH)));
+    }
+
+    private boolean hasOtherStores() throws Exception {
+        return !metadata.children("/cluster/hosts").isEmpty();
+    }
+
+    private boolean isChunked() {
+        return service.getStorageLayout() == StorageLayoutType.CHUNKED_STORAGE;
+    }
+
+    /** Returns false if the logs list no chunk. */
+    private boolean requireLoggedChunks(ContainerLogs logs) throws Exception {
+        if (logs.isEmpty()) return false;
+        if (proof == null) proof = new StorageProof(storage, new LoggedChunks(metadata, bookies, executor));
+        return proof.require(logs, hasOtherStores());
     }
 
     private void establish(Identity seen) throws Exception {
@@ -190,8 +215,7 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
         }
         Identity reserved = seen.version() == ownVersion ? seen : seen.write(Map.of());
         ownVersion = reserved.version();
-        writeMarker(reserved);
-        IdentityCheck.log("recorded the identity " + reserved.write(record()).get(Identity.ID));
+        if (writeMarker(reserved, !logs.isEmpty())) IdentityCheck.log("recorded the identity " + reserved.write(record()).get(Identity.ID));
     }
 
     /** The cluster of an earlier release has data but no identity. */
@@ -200,21 +224,30 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
         logs.requireCount(Identity.CONTAINER_COUNT, service.getContainerCount());
         logs.requireDepth(LOGS_DEPTH, bookies.getZkHierarchyDepth());
         if (storage == null) return;
-        boolean isChunked = service.getStorageLayout() == StorageLayoutType.CHUNKED_STORAGE;
-        if (isChunked) {
-            LoggedChunks.requireIn(storage, logs, metadata, bookies, executor);
-        } else if (!storage.hasContainerFiles()) {
-            throw new Refusal("Long-term storage (" + location() + ") is empty, but " + metadata
+        if (isChunked() && !requireLoggedChunks(logs)) {
+            throw new Refusal("Long-term storage (" + storage.place() + ") cannot be shown to belong to the cluster, whose logs list no chunk yet."
+                    + " Set spec.pravega.longtermStorage to its previous value.");
+        }
+        if (!isChunked() && !storage.hasContainerFiles()) {
+            throw new Refusal("Long-term storage (" + storage.place() + ") is empty, but " + metadata
                     + " has segment containers. Set spec.pravega.longtermStorage to its previous value.");
         }
     }
 
-    private void writeMarker(Identity identity) throws Exception {
-        if (storage == null) return;
+    /** Returns false if the storage has the cluster's data, but keeps rejecting the marker. The next start then repeats the whole check. */
+    private boolean writeMarker(Identity identity, boolean hasData) throws Exception {
+        if (storage == null) return true;
         Map<String, String> origin = Map.of(Identity.NAMESPACE, Identity.ownNamespace(), CLUSTER_NAME, metadata.clusterName, ZOOKEEPER, metadata.address);
-        storage.createMarker(Identity.serialize(identity.get(Identity.ID), origin));
+        try {
+            storage.createMarker(Identity.serialize(identity.get(Identity.ID), origin));
+        } catch (IOException rejected) {
+            if (!hasData || ++failedMarkers < MARKER_ATTEMPTS) throw rejected;
+            IdentityCheck.log("continues without the marker: " + IdentityCheck.describe(rejected));
+            return false;
+        }
         Thread.sleep(SETTLE_MILLIS);
         if (!hasMarkerOf(identity)) throw new IOException("the new marker is not visible in " + storage);
+        return true;
     }
 
     /** The token depends on the settings and on the state of ZooKeeper, so an override that stays in the input accepts nothing later. */
@@ -229,6 +262,7 @@ final class SegmentStoreCheck implements IdentityCheck.Check {
 
     @Override
     public void close() {
+        if (proof != null) proof.close();
         if (storage != null) storage.close();
         metadata.close();
         executor.shutdownNow();

@@ -47,10 +47,17 @@ void check_directories(const Server& before, const Server& after, Comparison& co
   }
 }
 
+// The S3 binding ignores its endpoint unless another option is true.
+effective::Setting in_effect(const effective::ServerConfig& store, const effective::Setting& setting) {
+  constexpr std::string_view kSwitch = "s3.connect.config.uri.override";
+  const bool is_ignored = setting.name == "s3.connect.config.uri" && store.property_or_default(kSwitch).known && !store.is_enabled(kSwitch);
+  return is_ignored ? effective::Setting{setting.name, ""} : setting;
+}
+
 class LongTermStorageRules {
  public:
   LongTermStorageRules(const Server& before, const Server& after, Comparison& comparison)
-      : old_(before.config), new_(after.config), workload_(after.workload), comparison_(comparison) {}
+      : old_(before.config), new_(after.config), is_recorded_(before.is_recorded), workload_(after.workload), comparison_(comparison) {}
 
   void check_location() {
     const effective::LongTermStorage& before = old_.storage;
@@ -59,16 +66,10 @@ class LongTermStorageRules {
     if (!old_.directories.empty() && !new_.directories.empty()) return check_volume();
     for (const effective::Setting& now : after.location) {
       const auto old = std::find_if(before.location.begin(), before.location.end(), [&](const auto& one) { return one.name == now.name; });
-      if (old != before.location.end()) check_setting(*old, now);
+      if (old == before.location.end()) continue;
+      // A record does not show whether the previous endpoint was in use.
+      check_setting(is_recorded_ ? *old : in_effect(old_, *old), is_recorded_ ? now : in_effect(new_, now));
     }
-  }
-
-  // The S3 binding ignores its endpoint unless this option is true.
-  void check_endpoint_switch() {
-    constexpr std::string_view kSwitch = "s3.connect.config.uri.override";
-    if (old_.storage.type != "S3" || new_.storage.type != "S3" || old_.is_enabled(kSwitch) == new_.is_enabled(kSwitch)) return;
-    if (!normal_location(new_.storage.location.front(), workload_.namespace_).empty())
-      report_move(concat({"the long-term storage option ", kSwitch, " changes"}), Verdict::uncertain);
   }
 
   // ChunkedSegmentStorage finds segments by metadata that RollingStorage never wrote, and the other way round.
@@ -130,14 +131,12 @@ class LongTermStorageRules {
           Verdict::not_compared);
     }
     if (normal_location(before, workload_.namespace_) == normal_location(after, workload_.namespace_)) return;
-    const bool is_ecs = after.name == "extendeds3.connect.config.uri";
-    const FoundProperty found = find_property(Product::pravega, after.name);
-    const bool is_certain = is_ecs || after.name == "hdfs.connect.uri" || (found && found.property->immutable == Immutable::data);
-    report_move(what + " changes", is_certain ? Verdict::data_loss : Verdict::uncertain);
+    report_move(what + " changes");
   }
 
   const effective::ServerConfig& old_;
   const effective::ServerConfig& new_;
+  bool is_recorded_;
   const ComparedObject& workload_;
   Comparison& comparison_;
 };
@@ -171,7 +170,6 @@ void check_storage(const Server& before, const Server& after, Comparison& compar
   if (after.config.component != Component::segment_store) return check_directories(before, after, comparison);
   LongTermStorageRules rules(before, after, comparison);
   rules.check_location();
-  if (!before.is_recorded) rules.check_endpoint_switch();
   rules.check_layout();
 }
 

@@ -40,7 +40,6 @@ ConfigModel agent_config(const PravegaResource& resource, const Platform& platfo
           {{"README", "The JAR has the Java agent of the servers, and the handover. Its source is libpravegagen/java in pravegagen."}}};
 }
 
-// The checksum of the pods omits the JAR, because each start and each handover reads the current file.
 FilesModel add_agent(const PravegaResource& resource, Component component, WorkloadModel& workload) {
   Value::List env = items(workload.pass_through.extra_env);
   if (component == Component::controller && find_variable(env, "POD_NAMESPACE") == env.end()) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include "model/checksum.h"
+#include "model/server_jar.h"
 #include "resources/ports.h"
 
 #include "resolve/pod_parts.h"
@@ -73,7 +74,11 @@ ConfigModel logging_config(const PravegaResource& resource, const Platform& plat
 // The checksum omits the parts of the file that only matter with log.level, because that option changes the pod template itself.
 std::string config_checksum(const PravegaResource& resource, const TextMap& variables) {
   const TextMap logging = logging_data("", default_log_level(resource));
-  return checksum({&variables, &logging});
+  // The agent changes a server only when it starts.
+  static const std::string kJarChecksum = checksum(server_jar::kBase64);
+  TextMap agent;
+  agent.set(server_jar::kFile, kJarChecksum);
+  return checksum({&variables, &logging, &agent});
 }
 
 FilesModel logging_files(const PravegaResource& resource) {

@@ -73,6 +73,8 @@ void resolve_filesystem(const PravegaResource& resource, const FileSystemStorage
   }
   if (filesystem.nfs) {
     model.makes_storage_claim = nfs_claim(resource, *filesystem.nfs, platform);
+    // The PVC has the same name for every export, so the identity check needs this variable to notice a move.
+    model.workload.env.push_back({"STORAGE_EXPORT", value_or_empty(filesystem.nfs->server) + value_or_empty(filesystem.nfs->path)});
   } else {
     Value user = pass_through(filesystem.persistent_volume_claim_template, "PersistentVolumeClaimSpec");
     const bool one_node = is_on_one_node(pravega_of(resource), platform.nodes, platform.segment_store_scaler.has_value());

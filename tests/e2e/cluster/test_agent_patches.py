@@ -95,6 +95,15 @@ def test_only_lasting_exhaustion_of_direct_memory_ends_the_server(servers):
     finish(overloaded)
 
 
+def test_free_room_in_the_pool_counts_as_direct_memory(servers):
+    cluster = Cluster(servers)
+    cluster.start()
+    fragmented, *exhausted = (cluster.program("PooledBuffers", kept) for kept in ("few", "all", "cache"))
+    for process in exhausted:
+        assert "no free direct memory for 60 seconds" in finish(process, 3)
+    finish(fragmented)
+
+
 @pytest.mark.parametrize("profile", ["pravega", "pravega-0.10"])
 @pytest.mark.parametrize(("count", "block", "share"), [(400, 16 << 10, 1), (400, 512 << 10, 1), (1, 64 << 10, 0.5)])
 def test_many_writers_share_one_backlog(servers, profile, count, block, share):

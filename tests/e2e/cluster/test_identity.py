@@ -12,13 +12,13 @@ from harness import storage_servers
 from harness.deployment import Deployment
 from harness.identity import check_seconds, recorded_identity, stops_at_first_store
 from harness.load import Client, slow_writer, summary
-from harness.manual import block
+from harness.manual import block, only_block
 from harness.outcomes import check, check_equal, report, require, wait_until
 from harness.runner import Setup, on
-from harness.settings import BK, BOOKIE, CONFIG, FIRST_STORE, LEDGERS, PV, STORAGE, STORE, ZK, containers, options
+from harness.settings import BK, BOOKIE, CONFIG, FIRST_STORE, LEDGERS, PV, STORAGE, STORE, STORES, ZK, Settings, containers, options
 from harness.writers import install_available
 
-LAST_WITHOUT_IDENTITY = "a4d1476d"
+LAST_WITHOUT_IDENTITY, LAST_WITHOUT_ENDPOINT = "a4d1476d", "23aefe45"
 COUNT = "pravegaservice.container.count"
 REGISTRATION = "ZKSegmentContainerManager"  # This class logs when a segment store joins its cluster.
 PREFIX = f"{STORAGE}.s3.prefix"
@@ -194,6 +194,56 @@ def test_update_with_wrong_settings(site: Deployment) -> None:
     with reverted(site):
         stops_at_first_store(site, {PREFIX: "empty/"}, "s3.prefix=empty) lacks the marker", "s3.prefix=pravega.")
         stops_at_first_store(site, {PREFIX: "copy/"}, "to which other segment stores still write")
+
+
+def install_without_endpoint(site: Deployment) -> None:
+    small = {f"{PV}.pravega.segmentStoreJVMOptions": ["-Xmx512m", "-XX:MaxDirectMemorySize=640m"],
+             f"{PV}.pravega.segmentStoreResources": {"requests": {"cpu": "200m", "memory": "1408Mi"}, "limits": {"memory": "1408Mi"}}}
+    site.install({**storage_servers.s3(site), STORES: 2, **containers(4), **small}, site.released_command(LAST_WITHOUT_ENDPOINT))
+
+
+ON_S3 = Setup(1, install_without_endpoint)
+
+
+@on(ON_S3)
+def test_copy_at_another_endpoint(site: Deployment) -> None:
+    """A fresh copy of the bucket stops at the first pod, both together with the update that records the endpoint and after it."""
+    def fresh_copy() -> Settings:
+        site.cluster.inside(*storage_servers.COPY_BUCKET, f"{original}/my-streams", f"{other}/my-streams", "pravega/")
+        return {STORAGE: {"s3": {**site.settings[STORAGE]["s3"], "endpoint": other}}}
+
+    original, other = site.settings[STORAGE]["s3"]["endpoint"], storage_servers.start_s3(site)
+    require("endpoint" not in recorded_identity(site), "the release has recorded an endpoint")
+    with reverted(site):
+        stops_at_first_store(site, fresh_copy(), "IdentityMismatch", "lacks the chunks that the cluster has written last")
+    report(f"seconds of the identity checks: {check_seconds(site)}")
+    check_equal("the update records the endpoint", recorded_identity(site)["endpoint"].replace("\\", ""), original.removeprefix("http://"))
+    with reverted(site):
+        stops_at_first_store(site, fresh_copy(), "IdentityMismatch", "to which other segment stores still write")
+    site.recovers()
+
+
+@on(ON_S3, consumes=True)
+def test_failed_patch(site: Deployment) -> None:
+    """The servers have the rendered JAR. A damaged patch ends the start of a release, and `status` reports it for another build."""
+    def with_boot_files(*paths: str) -> None:
+        volume = {"name": "boot", "configMap": {"name": "boot", "items": [{"key": "text", "path": path} for path in paths]}}
+        container = {"name": "pravega-controller", "volumeMounts": [{"name": "boot", "mountPath": "/boot-files"}],
+                     "env": [{"name": "JAVA_TOOL_OPTIONS", "value": "-Xbootclasspath/a:/boot-files"}]}
+        site.settings[f"{PV}.pravega.controllerPodTemplate"] = {"spec": {"containers": [container], "volumes": [volume]}}
+        site.apply_manifests()
+
+    site.apply_manifests()
+    site.wait()
+    digests = re.findall("[0-9a-f]{64}", site.types(only_block("SECURITY.md", site.folder, "kubectl exec")))
+    require(len(digests) == 3 and len(set(digests)) == 1, f"the JARs differ: {digests}")
+    site.kubectl("create", "configmap", "boot", "--from-literal=text=not a class")
+    with_boot_files("pravegagen/ReaderCompactionPatch.class")
+    site.status_shows("PatchFailed: The agent cannot apply the patches reader-compaction", "The server is Pravega 0.13.0", "exit code 5")
+    with_boot_files("pravegagen/ReaderCompactionPatch.class", "io/pravega/Fork.class")
+    site.wait()
+    site.status_shows("PatchesMissing: the agent cannot apply the patches reader-compaction ")
+    site.serves()
 
 
 def start_seconds(site: Deployment) -> float:

@@ -4,13 +4,9 @@ from __future__ import annotations
 import re
 
 import pytest
-from harness.agent_servers import CONTROLLER, MARKER, STORAGE_TYPES, STORE, Cluster, finish
+from harness.agent_servers import CONTROLLER, MARKER, STORAGE_TYPES, STORE, Cluster, await_line, finish
 
 MISMATCH, UNKNOWN_DATA = 65, 78
-
-
-def await_line(process, text):
-    assert any(text in line for line in process.stdout), f"the process has ended without printing {text}"
 
 
 @pytest.mark.parametrize(("storage", "profile"), STORAGE_TYPES)

@@ -75,7 +75,7 @@ def test_other_build_needs_only_its_permission_patches(servers, server):
     def start(changes, code=0):
         return cluster.start(changes, code, main=MAINS[server])
 
-    cluster = without_javassist(forked(servers, patches(server)[0]["classes"].split(",")[0], "-"))
+    cluster = without_javassist(forked(servers, JOURNAL, "applyChunkAddition"))
     report = f"agent: runs without the patches {','.join(names(patches(server)))}\n"
     assert report in start({})
     required = names(patches(server, kinds=["permission"]))

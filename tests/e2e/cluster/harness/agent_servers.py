@@ -14,7 +14,7 @@ from image_store import Store
 
 from harness.certificates import Authority
 from harness.cluster import JAVA, NODES, ROOT
-from harness.storage_servers import AZURITE_KEY, S3_SIGNATURE, limited_azurite
+from harness.storage_servers import AZURITE_KEY, COPY_BUCKET, S3_SIGNATURE, limited_azurite
 
 MARKER = "_system/cluster.identity"
 STORE, CONTROLLER = "io.pravega.segmentstore.server.host.ServiceStarter", "io.pravega.controller.server.Main"
@@ -36,12 +36,16 @@ class Servers:
         holder = self._spawn("unshare", "--net", "sh", "-c", "ip link set lo up; echo; exec sleep infinity", stdout=subprocess.PIPE)
         holder.stdout.readline()
         self.inside = ("nsenter", f"--target={holder.pid}", "--net")
-        objects = json.loads(subprocess.check_output([pravegagen, "render", "-o", "json", ROOT / "golden/hardened/minimal/input.yaml"]))
-        (files,) = (one["binaryData"] for one in objects if "binaryData" in one)
-        (directory / "agent.jar").write_bytes(base64.b64decode(files["pravegagen.jar"]))
+        self.jar_of(pravegagen, "agent.jar")
         (directory / "logback.xml").write_text("<configuration/>")
         (directory / "hosts").write_text(f"127.0.0.1 localhost {os.uname().nodename} storage.googleapis.com\n127.0.0.2 oauth2.googleapis.com\n")
         self.start_zookeeper(2181)
+
+    def jar_of(self, pravegagen, name="other.jar"):
+        objects = json.loads(subprocess.check_output([pravegagen, "render", "-o", "json", ROOT / "golden/hardened/minimal/input.yaml"]))
+        (files,) = (one["binaryData"] for one in objects if "binaryData" in one)
+        (self.directory / name).write_bytes(base64.b64decode(files["pravegagen.jar"]))
+        return name
 
     def _spawn(self, *command, **streams):
         process = self._cleanup.enter_context(subprocess.Popen(list(map(str, command)), start_new_session=True, cwd=self.directory, **streams))
@@ -67,15 +71,37 @@ class Servers:
         return subprocess.run([*self.inside, *JVM, "-cp", self.store.classpath("zookeeper-3.9"), "org.apache.zookeeper.ZooKeeperMain", *words],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
 
+    @functools.cached_property
+    def bookie(self):
+        """Returns the properties of a segment store that uses this bookie."""
+        settings = {"basePort": 3181, "bookieCount": 1, "zkPort": 2181, "zkLedgersPath": "/bookies/ledgers", "java.io.tmpdir": self.directory,
+                    "logback.configurationFile": "logback.xml", "jdk.net.hosts.file": "hosts"}
+        self._serve("127.0.0.1:3181", *JVM, *(f"-D{key}={value}" for key, value in settings.items()), "-cp", self.store.classpath("pravega"),
+                    "io.pravega.segmentstore.storage.impl.bookkeeper.BookKeeperServiceRunner")
+        return {"bookkeeper.zk.connect.uri": "localhost:2181", "bookkeeper.ledger.path": settings["zkLedgersPath"]}
+
+    def _serve_s3(self, port):
+        self._serve_storage(f"127.0.0.1:{port}", "moto_server", "-p", port)
+        subprocess.run([*self.inside, "curl", "-fsS", "--noproxy", "*", "-X", "PUT", "-H", S3_SIGNATURE, f"http://127.0.0.1:{port}/streams"], check=True)
+        return f"http://127.0.0.1:{port}"
+
+    @functools.cached_property
+    def _second_s3(self):
+        return self._serve_s3(9103)
+
+    def copy_bucket(self, prefix):
+        """Copies the objects of a cluster to a second S3 server, and returns its endpoint."""
+        subprocess.run([*self.inside, *COPY_BUCKET, "http://127.0.0.1:9101/streams", f"{self._second_s3}/streams", f"{prefix}/"], check=True)
+        return self._second_s3
+
     @property
     def FILESYSTEM(self):
         return lambda prefix: {"filesystem.root": self.directory / prefix}
 
     @functools.cached_property
     def S3(self):
-        self._serve_storage("127.0.0.1:9101", "moto_server", "-p", 9101)
+        self._serve_s3(9101)
         self._delay(9001, 9101)
-        subprocess.run([*self.inside, "curl", "-fsS", "--noproxy", "*", "-X", "PUT", "-H", S3_SIGNATURE, "http://127.0.0.1:9001/streams"], check=True)
         return lambda prefix: {"s3.bucket": "streams", "s3.prefix": f"{prefix}/", "s3.connect.config.uri": "http://127.0.0.1:9001",
                                "s3.connect.config.uri.override": "true", "s3.connect.config.access.key": "a", "s3.connect.config.secret.key": "b"}
 
@@ -123,6 +149,7 @@ class Cluster:
     def __init__(self, servers, storage="FILESYSTEM", profile="pravega"):
         self.servers, self.profile, self.name, self.at = servers, profile, next(NAMES), getattr(servers, storage)
         self.classpath = servers.store.classpath(profile).split(":")
+        self.prefix = ()  # This is a command that starts Java.
         self.marker = servers.directory / self.name / MARKER
         self.properties = {"pravegaservice.clusterName": self.name, "controller.cluster.name": self.name, "pravegaservice.zk.connect.uri": "localhost:2181",
                            "pravegaservice.storage.impl.name": storage, **self.at(self.name)}
@@ -132,13 +159,13 @@ class Cluster:
         directory = self.servers.directory
         properties = {"logback.configurationFile": directory / "logback.xml", "jdk.net.hosts.file": directory / "hosts",
                       "pravega.configurationFile": ROOT / "packaging/images/pravega/conf/config.properties", **self.properties, **(changes or {})}
-        return subprocess.Popen([*self.servers.inside, *JVM, *(f"-D{key}={value}" for key, value in properties.items()), *words], cwd=directory,
+        return subprocess.Popen([*self.servers.inside, *self.prefix, *JVM, *(f"-D{key}={value}" for key, value in properties.items()), *words], cwd=directory,
                                 env={**os.environ, "POD_NAMESPACE": namespace, "_JAVA_OPTIONS": f"-Dsun.java.command={main}"},
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
-    def launch(self, changes=None, main=STORE, namespace="streams"):
+    def launch(self, changes=None, main=STORE, namespace="streams", jar="agent.jar"):
         """The JVM runs the agent, and then prints its version instead of starting the server."""
-        return self._java(changes, "-javaagent:agent.jar", "-cp", ":".join(self.classpath), "-version", namespace=namespace, main=main)
+        return self._java(changes, f"-javaagent:{jar}", "-cp", ":".join(self.classpath), "-version", namespace=namespace, main=main)
 
     def start(self, changes=None, code=0, **options):
         return finish(self.launch(changes, **options), code)
@@ -157,9 +184,21 @@ class Cluster:
     def identity(self):
         return re.findall(r"(?m)^(?:id=.*|Node does not exist)", self.servers.zookeeper("get", f"/pravega/{self.name}/identity"))[0]
 
+    def add_znodes(self, path):
+        for part in itertools.accumulate(path.split("/"), lambda parent, name: f"{parent}/{name}"):
+            assert "Created" in self.servers.zookeeper("create", f"/pravega/{self.name}/{part}")
+
     def add_container(self):
-        for path in ("segmentstore", "segmentstore/containers", "segmentstore/containers/0"):
-            assert "Created" in self.servers.zookeeper("create", f"/pravega/{self.name}/{path}")
+        self.add_znodes("segmentstore/containers/0")
+
+
+def await_line(process, text):
+    lines = []
+    for line in process.stdout:
+        if text in line:
+            return
+        lines.append(line)
+    raise AssertionError(f"the process has ended without printing {text}:\n{''.join(lines)}")
 
 
 def finish(process, code=0, seconds=120):

@@ -27,7 +27,7 @@ def check_seconds(site: Deployment) -> dict[str, float]:
 
 def stops_at_first_store(site: Deployment, mistake: Settings, *texts: str) -> None:
     """Applies the mistake with kubectl, and restores the settings afterwards. The caller applies those or another mistake."""
-    last = f"{STORE}-2"
+    last = max(name for name in starts(site) if name.startswith(STORE))
     others = {name: start for name, start in starts(site).items() if name.startswith(STORE) and name != last}
     identity, correct, began = recorded_identity(site), dict(site.settings), time.monotonic()
     site.settings.update(mistake)

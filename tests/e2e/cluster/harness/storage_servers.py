@@ -4,6 +4,7 @@ from __future__ import annotations
 import itertools
 import pathlib
 import subprocess
+import sys
 
 from harness.certificates import Authority, secret
 from harness.cluster import NODES, K
@@ -15,6 +16,7 @@ OUTSIDE = "10.0.0.1"  # Pods reach these servers at this address.
 SECOND_ADDRESS = "10.0.0.2"
 PORTS = itertools.count(9001)  # HDFS uses port 9000.
 S3_SIGNATURE = "Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
+COPY_BUCKET = (sys.executable, str(pathlib.Path(__file__).with_name("copy_bucket.py")), S3_SIGNATURE)
 AZURITE_KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="  # This is the emulator's published key.
 
 

@@ -5,14 +5,10 @@ import javassist.ClassPool;
 import javassist.CtClass;
 import javassist.CtMethod;
 
-/**
- * `Fork JAR CLASS PREFIX` writes a JAR with another build of one class. Its methods whose names start with the prefix have new names.
- * With the prefix `-`, the class is an empty interface.
- */
+/** `Fork JAR CLASS PREFIX` writes a JAR with another build of one class. Its methods whose names start with the prefix have new names. */
 public class Fork {
     public static void main(String[] arguments) throws Exception {
-        ClassPool pool = ClassPool.getDefault();
-        CtClass type = arguments[2].equals("-") ? pool.makeInterface(arguments[1]) : pool.get(arguments[1]);
+        CtClass type = ClassPool.getDefault().get(arguments[1]);
         for (CtMethod method : type.getDeclaredMethods()) {
             if (method.getName().startsWith(arguments[2])) method.setName("renamed" + method.getName());
         }

@@ -1,0 +1,30 @@
+"""copy_bucket.py AUTHORIZATION FROM TO PREFIX: copies the objects with the prefix between two buckets of the S3 emulator."""
+import re
+import sys
+import urllib.error
+import urllib.parse
+import urllib.request
+
+
+def request(method: str, url: str, data: bytes | None = None) -> bytes:
+    headers = {"Authorization": sys.argv[1].partition(": ")[2], "Content-Type": "application/octet-stream"}
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(urllib.request.Request(url, data, headers, method=method)) as reply:
+        return bytes(reply.read())
+
+
+def main() -> None:
+    source, target, prefix = sys.argv[2:]
+    copied: set[str] = set()
+    # A running cluster creates and deletes objects meanwhile.
+    while keys := set(re.findall("<Key>(.*?)</Key>", request("GET", f"{source}?max-keys=100000&prefix={prefix}").decode())) - copied:
+        for key in map(urllib.parse.quote, keys):
+            try:
+                request("PUT", f"{target}/{key}", request("GET", f"{source}/{key}"))
+            except urllib.error.HTTPError as error:
+                if error.code != 404 or error.url.startswith(target):
+                    raise
+        copied |= keys
+
+
+if __name__ == "__main__":
+    main()
