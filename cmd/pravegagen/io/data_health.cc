@@ -138,6 +138,14 @@ class ServerReports {
     if (!pod.empty()) read(pod, "certificates", {"exec", pod, "-c", container, "--", "sh", "-c", std::string(pvg::certificate_query())});
   }
 
+  // The pods of a component have the same image.
+  void add_missing_patches(std::string_view container, const std::string& prefix) {
+    const std::string pod = first_pod(prefix);
+    if (pod.empty()) return;
+    const pvg::health::Query query = pvg::missing_patches_query(pod, container);
+    report(pod)["patches"] = relevant_lines(calls_.run(query_words(query)).output, query);
+  }
+
   [[nodiscard]] const std::map<std::string, nlohmann::json>& by_pod() const { return reports_; }
 
  private:
@@ -194,8 +202,10 @@ std::vector<std::string> server_documents(const Connection& connection, const nl
     if (!pods.empty()) {
       reports.add_segment_store(pods.front());
       reports.add_certificates("pravega-segmentstore", health, pods.front());
+      reports.add_missing_patches("pravega-segmentstore", pods.front());
     }
     reports.add_certificates("pravega-controller", {}, controllers);
+    reports.add_missing_patches("pravega-controller", controllers);
   }
   reports.add_last_lines(cluster.at("findings"));
   std::vector<std::string> out;

@@ -8,6 +8,7 @@
 #include "commands/overlay.h"
 #include "effective/access_rules.h"
 #include "effective/address_lookup.h"
+#include "effective/agent_rules.h"
 #include "effective/certificate_namespace.h"
 #include "effective/graph_rules.h"
 #include "effective/server_rules.h"
@@ -185,9 +186,11 @@ void check_servers(const Run& run, const Compilation& compilation) {
   std::vector<std::string> names;
   for (Overlay& overlay : overlays_of(run, compilation.options)) names.push_back(std::move(overlay.name));
   const Document* config = run.config.spec.overlays ? run.config.document : nullptr;
-  effective::check_server_rules(
-      {run.program, run.links, run.config, run.platform, run.mode, std::move(names), config, compilation.diagnostics}, run.servers(),
-      run.before_overlays ? &*run.before_overlays : nullptr);
+  const effective::RunFacts facts{run.program, run.links,        run.config, run.platform,
+                                  run.mode,    std::move(names), config,     compilation.diagnostics};
+  const Graph* before_overlays = run.before_overlays ? &*run.before_overlays : nullptr;
+  effective::check_server_rules(facts, run.servers(), before_overlays);
+  effective::check_agents(facts, run.graph, run.servers(), before_overlays);
 }
 
 }  // namespace pvg

@@ -26,6 +26,8 @@ inline constexpr std::string_view kZookeeperReady = "flock -n /data setsid zooke
 inline constexpr std::int64_t kUnknownDataExitCode = 78;
 // The exit code of a controller or segment store whose settings or storage contradict the cluster's identity (java/Refusal.java).
 inline constexpr std::int64_t kIdentityMismatchExitCode = 65;
+// The exit code of a controller or segment store that needs a patch which its agent cannot apply (java/Patches.java).
+inline constexpr std::int64_t kPatchFailedExitCode = 70;
 
 // The bookie's command, for bash. For Apache's image, it also replaces the entry point. It then uses the same variables, directories and
 // bookie ID as the entry point of Pravega's image, so that it can continue with that image's volumes.

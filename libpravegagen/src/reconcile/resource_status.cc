@@ -77,7 +77,7 @@ void explain_wait(const ClusterStatus& health, bool has_timed_out, StepCause& ca
 
 StepCause cause_of(const NextStep& step, const Value& resource, std::string_view now, const ClusterStatus& health) {
   // A server that has refused to start needs a user, so the resource does not wait for its timeout.
-  for (const Reason refusal : {Reason::metadata_missing, Reason::identity_mismatch}) {
+  for (const Reason refusal : {Reason::metadata_missing, Reason::identity_mismatch, Reason::patch_failed}) {
     const Finding* pod = step.state == State::wait ? finding_with_reason(health, refusal) : nullptr;
     if (pod != nullptr) return {refusal, concat({pod->object, ": ", pod->trouble.message}), true};
   }

@@ -1,6 +1,7 @@
 #include "status/server_report.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <string>
 #include <utility>
@@ -20,6 +21,8 @@ namespace pvg {
 namespace {
 
 constexpr std::string_view kStorageConsequence = "; new data stays on the bookies, and writes stop when they or the cache are full";
+
+constexpr auto kMissingPatches = std::to_array<std::string_view>({"agent: runs without the patches "});
 
 bool has_phrase(std::string_view text, std::string_view phrase) { return text.find(phrase) != std::string_view::npos; }
 
@@ -160,6 +163,15 @@ void observe_settings(std::string_view settings, ObservedObject& pod) {
   pod.ensemble_size = store.quorums.value_or(LedgerModel()).ensemble;
 }
 
+void observe_missing_patches(std::string_view log, ObservedObject& pod) {
+  const std::string_view names = text_between(log, kMissingPatches.front(), "\n");
+  if (names.empty()) return;
+  pod.troubles.push_back(
+      {Weight::note, Reason::patches_missing,
+       concat({"the agent cannot apply the patches ", names,
+               " to this build of Pravega, so the server can have their faults; see \"The agent's patches\" in the manual"})});
+}
+
 void observe_server_report(const Value& report, ObservedObject& pod) {
   if (const std::string_view error = report.text_at("error"); !error.empty() && pod.pod && pod.pod->is_ready) {
     const std::string_view subject = pod.component == Component::zookeeper ? "quorum" : "segment containers";
@@ -171,6 +183,7 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
     std::optional<Trouble> cause = pod.pod && pod.pod->is_ready ? std::nullopt : wrong_architecture(report.text_at(key));
     if (cause) return add_cause(std::move(*cause), pod);
   }
+  observe_missing_patches(report.text_at(report.find("patches") != nullptr ? "patches" : "log"), pod);
   observe_disk_usage(report.text_at("diskUsage"), pod);
   if (std::optional<Trouble> expiry = certificate_trouble(report.text_at("certificates"))) {
     // Other findings remain valid before the expiry.
@@ -217,6 +230,8 @@ std::optional<Trouble> refused_start(const Value& pod) {
   const std::string_view message = trim(exit.text_at("message"));
   if (at(exit, "exitCode") == Value(scripts::kIdentityMismatchExitCode))
     return Trouble{Weight::blocks, Reason::identity_mismatch, std::string(message)};
+  if (at(exit, "exitCode") == Value(scripts::kPatchFailedExitCode))
+    return Trouble{Weight::blocks, Reason::patch_failed, std::string(message)};
   if (at(exit, "exitCode") != Value(scripts::kUnknownDataExitCode)) return std::nullopt;
   return Trouble{Weight::blocks, Reason::metadata_missing,
                  concat({message, " If they are lost, see \"Disaster recovery\" in the manual."})};
@@ -228,6 +243,11 @@ void observe_last_exit(const Value& tree, ObservedObject& pod) {
   } else if (pod.component == Component::bookie || pod.component == Component::zookeeper) {
     observe_crash_log(last_server_exit(tree).text_at("message"), pod);
   }
+}
+
+health::Query missing_patches_query(std::string pod, std::string_view container) {
+  constexpr std::int64_t kSeconds = 70;
+  return {std::move(pod), container, {}, kSeconds, kMissingPatches};
 }
 
 Component queried_component(const ClusterName& cluster) {

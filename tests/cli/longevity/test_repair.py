@@ -119,6 +119,15 @@ class Repair(unittest.TestCase):
             "name": "pravega-segmentstore", "state": {"terminated": {"exitCode": 65, "reason": "Error", "message": "The count is 12."}}}]}
         self.assertRegex(self.ask("status").stdout, f"Blocked +Pod/{STORE}: IdentityMismatch: The count is 12.")
 
+    def test_failed_patch_blocks_with_its_message(self):
+        self.live[STORE]["status"] = {"containerStatuses": [{
+            "name": "pravega-segmentstore", "state": {"terminated": {"exitCode": 70, "reason": "Error", "message": "Javassist is missing."}}}]}
+        self.assertRegex(self.ask("status").stdout, f"Blocked +Pod/{STORE}: PatchFailed: Javassist is missing.")
+
+    def test_missing_patches_are_reported(self):
+        self.report(STORE, patches="agent: runs without the patches epoch-skips,first-chunks\n")
+        self.assertRegex(self.ask("status").stdout, f"Pod/{STORE}: PatchesMissing: the agent cannot apply the patches epoch-skips,first-chunks ")
+
     def test_identity_check_reports_its_wait(self):
         waiting = "identity check: waiting for {} s: no such bucket\n"
         for log, label in ((waiting.format(5), "Progressing"), (waiting.format(75), "Blocked")):
