@@ -72,6 +72,15 @@ func TestSearchForUpstreamOperators(t *testing.T) {
 	}
 }
 
+func TestLostResponseIsNoEmptyList(t *testing.T) {
+	for _, body := range []string{"", "{}", "null", `{"items": [`, `{"kind": "Status"}`} {
+		api := clientOf(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, body) })
+		if got, err := api.Read(t.Context(), pravegagen.Read{APIVersion: "batch/v1", Kind: "Job", Namespace: "s"}); err == nil {
+			t.Errorf("the response %q is read as %s", body, got)
+		}
+	}
+}
+
 func TestJobsOfOtherApplicationsAreAbridged(t *testing.T) {
 	const ours = `{"metadata":{"labels":{"app.kubernetes.io/managed-by":"pravegagen"},"managedFields":[]},"spec":{"a":1}}`
 	const owned = `{"metadata":{"ownerReferences":[{"apiVersion":"zookeeper.pravega.io/v1beta1"}]},"spec":{"a":1}}`

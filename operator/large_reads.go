@@ -167,6 +167,7 @@ func (c *apiClient) abridgedList(ctx context.Context, read pravegagen.Read, abri
 func visitItems(list *json.Decoder, visit func([]byte) error) (string, error) {
 	var item json.RawMessage
 	var metadata struct{ Continue string }
+	hasItems := false
 	_, err := list.Token()
 	for err == nil && list.More() {
 		var key json.Token
@@ -177,6 +178,7 @@ func visitItems(list *json.Decoder, visit func([]byte) error) (string, error) {
 		case "metadata":
 			err = list.Decode(&metadata)
 		case "items":
+			hasItems = true
 			for _, err = list.Token(); err == nil && list.More(); {
 				if err = list.Decode(&item); err == nil {
 					err = visit(item)
@@ -191,6 +193,9 @@ func visitItems(list *json.Decoder, visit func([]byte) error) (string, error) {
 	}
 	if err == nil {
 		_, err = list.Token() // This fails if the response is incomplete.
+	}
+	if err == nil && !hasItems {
+		err = errors.New("the response is not a list")
 	}
 	return metadata.Continue, err
 }

@@ -63,10 +63,19 @@ kubectl() {
 
 kube() { kubectl ${ns:+-n "$ns"} "$@"; }
 
-# Usage: read_fields JSONPATH OBJECT... The result is in $fields, which is empty if no object exists.
+# Usage: read_fields JSONPATH OBJECT... or read_fields JSONPATH TYPE -l SELECTOR. The result is in $fields, which is empty if no object
+# exists. A wrapper or a proxy can lose the output and still succeed, so a reply must end with a mark. Only absent objects cause no reply,
+# and then kubectl fails without --ignore-not-found.
 read_fields() {
-  kube get "${@:2}" --ignore-not-found -o "jsonpath=$1" >/dev/null || exit 1
-  fields=$reply
+  local attempt flag=''
+  [[ $2 != */* ]] || flag=--ignore-not-found
+  for attempt in 1 2 3; do
+    kube get "${@:2}" ${flag:+"$flag"} -o "jsonpath=$1;end" >/dev/null || exit 1
+    fields=${reply%;end} && fields=${fields%$'\n'}
+    [[ $reply != *';end' ]] || return 0
+    [[ $reply || -z $flag ]] || call_kubectl 90 ${ns:+-n "$ns"} get "$2" -o name </dev/null &>/dev/null || return 0
+  done
+  abort "kubectl succeeded $attempt times, but its reply for $2 is empty or incomplete."
 }
 
 # Repeats a step until it succeeds. A step that fails sets $waiting. A new value of $waiting counts as progress.
@@ -327,11 +336,10 @@ delete_if_ours() {
 
 # Usage: list_selected TYPE SELECTOR [NAME_PREFIX...]
 list_selected() {
-  local found name short
-  found=$(kube get "$1" -l "$2" -o name) || exit
-  for name in $found; do
-    short=${name#*/}
-    if [[ $# == 2 || " ${*:3} " == *" ${short%-*}- "* && ${short##*-} =~ ^(0|[1-9][0-9]{0,2})$ ]]; then echo "$name"; fi
+  local name
+  read_fields '{.items[*].metadata.name}' "$1" -l "$2"
+  for name in $fields; do
+    if [[ $# == 2 || " ${*:3} " == *" ${name%-*}- "* && ${name##*-} =~ ^(0|[1-9][0-9]{0,2})$ ]]; then echo "$1/$name"; fi
   done
 }
 

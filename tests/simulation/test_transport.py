@@ -99,10 +99,24 @@ def test_executor_gives_up_after_two_minutes(executors, executor):
     assert 120 <= run.world.cluster.seconds - run.outage.start < 150
 
 
-@pytest.mark.parametrize(("executor", "pattern"), [("apply", " delete --raw"), ("script", " delete --raw"), ("script", r"jsonpath=\{.metadata.namespace\}$")])
+@pytest.mark.parametrize(("executor", "pattern"), [("apply", " delete --raw"), ("script", " delete --raw"), ("script", r"jsonpath=\{.metadata.namespace\};end$")])
 def test_checks_from_before_an_outage_permit_no_deletion(executors, executor, pattern):
     run = Run(executors[executor], ZOOKEEPER, CONFIGURE_ZOOKEEPER)
     run.assert_result(run.finish_with_outage(pattern, False, 30, lambda: run.world.cluster.lose_pod("zk-0")), "blocked", [])
+
+
+@pytest.mark.parametrize("kept", [0, 0.5], ids=["empty", "truncated"])
+@pytest.mark.parametrize("executor", ["apply", "script"])
+def test_lost_output_stops_the_plan(executors, executor, kept):
+    """After the first write, kubectl succeeds but loses the output of each read."""
+    def fault(command, perform):
+        code, output, errors = perform()
+        return code, output[:int(len(output) * kept)] if command.verb == "get" and run.world.writes else output, errors
+
+    run = Run(executors[executor], ZOOKEEPER, CONFIGURE_ZOOKEEPER)
+    outcome = run.finish(fault)
+    run.assert_result(outcome, "blocked", [])
+    assert "kubectl succeeded" in outcome.details
 
 
 def test_deployment_restarts_once_after_a_lost_reply(executors):

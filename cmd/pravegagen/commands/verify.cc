@@ -10,6 +10,7 @@
 #include "io/files.h"
 #include "io/inputs.h"
 #include "text/sha256.h"
+#include "text/trim.h"
 
 namespace cli {
 
@@ -42,15 +43,15 @@ std::string text_of(const Digests& digests) {
 Failure read_record(const std::string& path, Digests& digests) {
   std::string text;
   if (Failure failure = read_file(path, PVG_INPUT_SIZE_LIMIT, text)) return failure;
-  std::erase(text, '\r');  // Git for Windows converts line endings.
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find('\n', at), text.size());
-    const std::string line = text.substr(at, end - at);
-    at = end + 1;
-    const std::size_t space = line.find(' ');
-    if (line.compare(0, 7, "sha256:") != 0 || space == std::string::npos)
+  // Editors and Git for Windows change white space and line endings, and can add a byte order mark.
+  if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
+  for (std::string_view line : pvg::split(text, '\n')) {
+    line = pvg::trim(line);
+    if (line.empty()) continue;
+    const std::size_t space = line.find_first_of(" \t");
+    if (!line.starts_with("sha256:") || space == std::string::npos)
       return "'" + path + "' is not a digest file written by 'pravegagen verify --write'";
-    digests.emplace(line.substr(space + 1), line.substr(0, space));
+    digests.emplace(pvg::trim(line.substr(space)), line.substr(0, space));
   }
   return std::nullopt;
 }

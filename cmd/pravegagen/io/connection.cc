@@ -10,6 +10,63 @@
 
 namespace cli {
 
+namespace {
+
+// Finds out whether a text consists of complete JSON objects, without keeping it.
+class ReplyCheck {
+ public:
+  void read(std::string_view bytes) {
+    for (const char c : bytes) {
+      if (is_in_string_) {
+        is_in_string_ = is_escaped_ || c != '"';
+        is_escaped_ = !is_escaped_ && c == '\\';
+      } else if (c == '{') {
+        ++depth_;
+        has_object_ = true;
+      } else if (depth_ == 0) {
+        starts_with_text_ = starts_with_text_ || (!has_object_ && !std::string_view(" \t\r\n").contains(c));
+      } else {
+        if (c == '}') --depth_;
+        is_in_string_ = c == '"';
+      }
+    }
+  }
+
+  [[nodiscard]] Failure failure(bool may_be_empty) const {
+    if (starts_with_text_) return "kubectl succeeded, but its reply is not JSON";
+    if (depth_ > 0) return "kubectl succeeded, but its reply is incomplete";
+    if (!has_object_ && !may_be_empty) return kKubectlSilent;
+    return std::nullopt;
+  }
+
+ private:
+  std::size_t depth_ = 0;
+  bool is_in_string_ = false;
+  bool is_escaped_ = false;
+  bool has_object_ = false;
+  bool starts_with_text_ = false;
+};
+
+// A wrapper or a proxy can lose the output and still succeed. That must not look like an empty cluster, or like an invalid input.
+Failure run_checked(KubectlCall call) {
+  const auto end = std::ranges::find(call.words, "--");
+  const auto has = [&](std::string_view word) { return std::find(call.words.begin(), end, word) != end; };
+  const auto is_json_flag = [](const std::string& flag, const std::string& value) { return flag == "-o" && value == "json"; };
+  const bool prints_json =
+      std::adjacent_find(call.words.begin(), end, is_json_flag) != end || (call.words.front() == "get" && has("--raw"));
+  if (!prints_json) return run_kubectl(std::move(call));
+  const bool may_be_empty = has("--ignore-not-found");
+  ReplyCheck check;
+  call.take_output = [&check, take = std::move(call.take_output)](std::string_view bytes) {
+    check.read(bytes);
+    take(bytes);
+  };
+  const Failure failure = run_kubectl(std::move(call));
+  return failure ? failure : check.failure(may_be_empty);
+}
+
+}  // namespace
+
 Connection::Connection(const Arguments& arguments) : kubeconfig_(arguments.value("kubeconfig")), context_(arguments.value("context")) {
   for (const OptionRow& row : connection_options()) {
     // kubectl treats an empty value, such as an unset shell variable, as the default cluster.
@@ -48,7 +105,7 @@ Failure Connection::run(std::string_view namespace_, KubectlCall call) const {
   if (!namespace_.empty()) added.insert(added.end(), {"-n", std::string(namespace_)});
   // Everything after the "--" of exec belongs to the command in the container.
   call.words.insert(std::ranges::find(call.words, "--"), added.begin(), added.end());
-  return run_kubectl(std::move(call));
+  return run_checked(std::move(call));
 }
 
 // A raw request omits the path of the server's URL, so it could reach another cluster behind the same proxy.

@@ -23,7 +23,8 @@ class Connection {
   // Queries the context and pins it. If there is none, as in a pod, kubectl selects the cluster or reports the error on each call.
   void pin_if_configured();
 
-  // Runs kubectl on this connection. An empty namespace means the default namespace.
+  // Runs kubectl on this connection. An empty namespace means the default namespace. If JSON is requested, an incomplete reply is a
+  // failure. So is an empty one, except with --ignore-not-found.
   [[nodiscard]] Failure run(std::string_view namespace_, KubectlCall call) const;
 
   // Returns --kubeconfig and --context, if they are set or pinned.

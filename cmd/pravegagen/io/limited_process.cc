@@ -64,8 +64,14 @@ std::string next_request(int socket) {
   return std::move(request->text);
 }
 
+// libjsonnet aborts both when it has no memory and when its YAML or JSON parser fails. If this handler returns, the abort continues.
+void exit_if_out_of_memory(int /*signal*/) {
+  if (errno == ENOMEM) _exit(1);
+}
+
 [[noreturn]] void run_child(int socket, const LimitedProcess::Body& body) {
   std::signal(SIGPROF, SIG_DFL);
+  std::signal(SIGABRT, exit_if_out_of_memory);
   limit(RLIMIT_CORE, 0);
 #if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)  // The sanitizers reserve more address space than the limit.
   limit(RLIMIT_AS, rlim_t{kMostMebibytes} << 20U);
@@ -89,6 +95,11 @@ std::string reason_of(int status) {
   }
   if (signal == SIGSEGV || signal == SIGBUS)
     return "Jsonnet evaluation ran out of stack space because an expression or a value is nested too deeply";
+  if (signal == SIGABRT) {
+    return "the Jsonnet library aborted, as it does if std.parseYaml or std.parseJson cannot read a text; std.parseYaml also fails on "
+           "valid "
+           "YAML, so pass such a text to pravega.render(), or import the output of `pravegagen convert -o json`";
+  }
   return "Jsonnet evaluation exceeded the memory limit of " + std::to_string(kMostMebibytes) + " MiB";
 }
 

@@ -237,8 +237,7 @@ Failure LiveReader::answer(const std::vector<pvg::Value>& reads, const Request& 
     std::string& text = live.texts.emplace_back();
     Failure failure = is_optional ? get_optional({begin, end}, request, text) : get({begin, end}, request, text, nullptr);
     if (failure) return failure;
-    // kubectl prints an empty List for an empty namespace. No output at all must not look like a first installation.
-    if (text.empty() && (is_optional || is_pods || begin->find("name") != nullptr)) text = kEmptyList;
+    if (text.empty()) text = kEmptyList;  // The named objects do not exist, or the kind is optional and unavailable.
     // The library merges all answers, so the first one can contain the objects of the whole call.
     for (std::string_view objects = text; begin != end; ++begin, objects = kEmptyList)
       live.list.push_back({std::string(begin->text_at("id")), objects});

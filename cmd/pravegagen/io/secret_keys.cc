@@ -1,13 +1,14 @@
 #include "io/secret_keys.h"
 
-#include <chrono>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "io/try_get.h"
 #include "text/base64.h"
 #include "text/kubernetes_names.h"
 #include "text/utf8.h"
@@ -16,51 +17,40 @@ namespace cli {
 
 namespace {
 
-// Returns the existing Secrets as a list, or a null value if kubectl fails.
-nlohmann::json get_secrets(const Connection& connection, const std::string& namespace_, const std::set<std::string>& names) {
-  std::vector<std::string> words = {"get"};
+// Returns the existing Secrets, or nothing if kubectl fails or its reply is invalid.
+std::optional<std::vector<pvg::ComparedObject>> get_secrets(const Connection& connection, const std::string& namespace_,
+                                                            const std::set<std::string>& names) {
   constexpr std::size_t kMostRequests = 50;  // kubectl sends one request for each name.
-  if (names.size() > kMostRequests) {
-    words.insert(words.end(), {"secrets", "--field-selector=type!=helm.sh/release.v1"});
-  } else {
-    for (const std::string& name : names) words.push_back("Secret/" + name);
-  }
-  words.insert(words.end(), {"--ignore-not-found", "-o", "json"});
-  std::string output;
-  const Failure failure = connection.run(namespace_, {.words = std::move(words),
-                                                      .take_output = [&](std::string_view bytes) { output += bytes; },
-                                                      .take_errors = [](std::string_view) {},
-                                                      .deadline = std::chrono::steady_clock::now() + std::chrono::seconds(8)});
-  if (failure) return {};
-  if (output.empty()) return nlohmann::json::array();
-  const nlohmann::json found = nlohmann::json::parse(output, nullptr, false);
-  return found.is_object() ? found.value("items", nlohmann::json::array({found})) : nlohmann::json();
+  if (names.size() > kMostRequests) return try_get(connection, namespace_, {"secrets", "--field-selector=type!=helm.sh/release.v1"});
+  std::vector<std::string> words;
+  for (const std::string& name : names) words.push_back("Secret/" + name);
+  words.emplace_back("--ignore-not-found");
+  return try_get(connection, namespace_, std::move(words));
 }
 
-bool is_usable_password(const nlohmann::json& encoded) {
-  const std::string value = pvg::decode_base64(encoded.is_string() ? encoded.get<std::string>() : "").value_or("");
+bool is_usable_password(std::string_view encoded) {
+  const std::string value = pvg::decode_base64(encoded).value_or("");
   return value.find_first_not_of("\r\n") != std::string::npos && pvg::with_valid_utf8(value) == value;
 }
 
 // The document contains no value of the Secret. `secret` is nullptr if it does not exist.
-std::string keys_document(const std::string& namespace_, const std::string& name, const nlohmann::json* secret) {
+std::string keys_document(const std::string& namespace_, const std::string& name, const pvg::Value* secret) {
   nlohmann::json out = {
       {"apiVersion", "pravegagen.io/v1alpha1"}, {"kind", "SecretKeys"}, {"metadata", {{"name", name}, {"namespace", namespace_}}}};
   if (secret == nullptr) return out.dump();
   out["keys"] = nlohmann::json::array();
-  const nlohmann::json data = secret->value("data", nlohmann::json::object());
-  for (const auto& entry : data.items()) {
-    out["keys"].push_back(entry.key());
-    if (!is_usable_password(entry.value())) out["unusable"].push_back(entry.key());
+  for (const pvg::Member& entry : members(at(*secret, "data"))) {
+    out["keys"].push_back(entry.key);
+    if (!entry.value.is_string() || !is_usable_password(entry.value.string())) out["unusable"].push_back(entry.key);
   }
   return out.dump();
 }
 
 void read_secrets(const Connection& connection, const std::string& namespace_, const std::set<std::string>& names, const ReadStream& read) {
-  const nlohmann::json secrets = names.empty() ? nlohmann::json() : get_secrets(connection, namespace_, names);
-  if (secrets.is_null()) return;
-  std::map<std::string, const nlohmann::json*> by_name;
-  for (const nlohmann::json& secret : secrets) by_name.emplace(secret.at("metadata").at("name"), &secret);
+  const auto secrets = names.empty() ? std::nullopt : get_secrets(connection, namespace_, names);
+  if (!secrets) return;
+  std::map<std::string, const pvg::Value*> by_name;
+  for (const pvg::ComparedObject& secret : *secrets) by_name.emplace(secret.name, &secret.tree);
   for (const std::string& name : names) read("secrets", keys_document(namespace_, name, by_name[name]));
   read("secrets", {});
 }

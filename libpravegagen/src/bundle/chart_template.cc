@@ -8,6 +8,11 @@ namespace pvg {
 
 namespace {
 
+// Helm deletes this text from the output of every template, so only a YAML escape sequence can produce it.
+constexpr std::string_view kHelmNoValue = "<no value>";
+
+bool has_no_value_text(std::string_view text) { return text.find(kHelmNoValue) != std::string_view::npos; }
+
 std::string place_of(const ChartValue& value) { return value.name.empty() ? ".Release.Namespace" : ".Values." + value.name; }
 
 std::string braces(const std::string& expression) { return "{{ " + expression + " }}"; }
@@ -98,7 +103,7 @@ class Writer {
     if (found != slots_.end()) return marked_scalar(value, found->second);
     if (value.is_map()) {
       Value::Map members;
-      for (const Member& member : value.members()) members.push_back({member.key, {}, marked(member.value)});
+      for (const Member& member : value.members()) members.push_back({marked_text(member.key), {}, marked(member.value)});
       return Value(std::move(members));
     }
     if (value.is_list()) {
@@ -106,14 +111,16 @@ class Writer {
       for (const Value& item : value.items()) items.push_back(marked(item));
       return Value(std::move(items));
     }
-    return value;
+    return value.is_string() ? Value(marked_text(value.string())) : value;
   }
+
+  std::string marked_text(const std::string& text) { return has_no_value_text(text) ? mark({"\"" + quoted(text) + "\"", ""}) : text; }
 
   // A text of several lines keeps its form, with a mark for each slot. One line is written here, in quotes, since a value may be one
   // that YAML would take for something else.
   Value marked_scalar(const Value& scalar, const std::vector<Slot>& slots) {
     const std::string text = scalar_text(scalar);
-    const bool lines = text.find('\n') != std::string::npos;
+    const bool lines = text.find('\n') != std::string::npos && !has_no_value_text(text);
     std::string out;
     std::size_t at = 0;
     for (std::size_t i = 0; i < slots.size();) {
@@ -137,7 +144,8 @@ class Writer {
 
   // As it stands between double quotes, which JSON and YAML have in common.
   static std::string quoted(std::string_view text) {
-    const std::string all = compact_json(Value(text));
+    std::string all = compact_json(Value(text));
+    while (has_no_value_text(all)) all.replace(all.find(kHelmNoValue), 1, "\\u003c");
     return literal_text(std::string_view(all).substr(1, all.size() - 2));
   }
 

@@ -1,6 +1,7 @@
 #include "live/reader.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "compare/object_shapes.h"
 #include "effective/server_config.h"
@@ -29,6 +30,25 @@ std::string moved_group(std::string_view api_version, std::string_view kind) {
 }
 
 bool is_object_list(const Value& value) { return value.find("items") != nullptr && value.text_at("kind").ends_with("List"); }
+
+bool has_float_for_integer(const Value& value) {
+  constexpr double kLargestExact = 9007199254740992.0;
+  if (value.kind() == Kind::number) return std::abs(value.number()) <= kLargestExact && value.number() == std::trunc(value.number());
+  return std::ranges::any_of(items(value), has_float_for_integer) ||
+         std::ranges::any_of(members(value), has_float_for_integer, &Member::value);
+}
+
+// A program that has only one type of number can write 1000 as 1000.0 or 1e3. kubectl reads them all as the same integer.
+void restore_integers(Value& value) {
+  if (!has_float_for_integer(value)) return;
+  if (value.is_list()) {
+    for (Value& item : value.items()) restore_integers(item);
+  } else if (value.is_map()) {
+    for (Member& member : value.members()) restore_integers(member.value);
+  } else {
+    value = Value(static_cast<std::int64_t>(value.number()));
+  }
+}
 
 // Finds the objects in one document, which is an object, a list or an event of a watch.
 struct DocumentWalk {
@@ -82,6 +102,7 @@ struct DocumentWalk {
                             nullptr,
                             value};
       if (object.api_version != api_version) object.tree.set("apiVersion", object.api_version);
+      restore_integers(object.tree);
       take(std::move(object), is_deleted);
     }
   }

@@ -42,7 +42,7 @@ const ComparedObject* bookie_config(const Group& group, const RolloutState& stat
 
 std::vector<std::string_view> ledger_directories(const ComparedObject& config) {
   const Value& directories = at(config.tree, {"data", "BK_ledgerDirectories"});
-  return split(directories.is_null() ? kLedgerDirectories.default_path : std::string_view(directories.string()), ',');
+  return split(directories.is_string() ? std::string_view(directories.string()) : kLedgerDirectories.default_path, ',');
 }
 
 bool lists_new_directory(const Change& change) {

@@ -1,0 +1,89 @@
+"""Replies of kubectl, live states and files that are damaged or unusual give a correct result or a correct error."""
+from __future__ import annotations
+
+import json
+import os
+import re
+from typing import Any
+
+import pytest
+from features import USERS
+
+EMPTY = '{"apiVersion": "v1", "kind": "List", "items": []}'
+KUBECTL = """#!/bin/sh
+case " $* " in
+*' config view '*) echo '{"contexts": [{"name": "c", "context": {}}], "clusters": [{"cluster": {"server": "https://cluster.invalid"}}]}' ;;
+*' version '*) ;;
+*"$(cat pattern)"*) cat reply ;;
+*' get sts,'*) cat live.json ;;
+*' get '*) cat empty.json ;;
+*) echo "$*" >>writes; exit 1 ;;
+esac
+"""
+
+
+def live_text(workspace: Any) -> str:
+    return json.dumps({"apiVersion": "v1", "kind": "List", "items": workspace.json("render", workspace.deployment("cluster.yaml", USERS))})
+
+
+@pytest.fixture
+def reply_with(workspace: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
+    """Returns a function that makes kubectl succeed with a text, for the calls that contain a pattern."""
+    for name, text in (("kubectl", KUBECTL), ("live.json", live_text(workspace)), ("empty.json", EMPTY)):
+        workspace.write(name, text)
+    (workspace.directory / "kubectl").chmod(0o755)
+    monkeypatch.setenv("PATH", f"{workspace.directory}:{os.environ['PATH']}")
+    return lambda pattern, text: (workspace.write("pattern", pattern), workspace.write("reply", text))
+
+
+@pytest.mark.parametrize("text", ["", "\n", EMPTY[:-1], '{"items": [{"a": "}]}', "Please log in"], ids=["empty", "blank", "cut", "cut string", "text"])
+@pytest.mark.parametrize(("words", "pattern"), [("apply --yes", " get sts,"), ("teardown --apply --yes", " get sts,"), ("status", " get sts,"),
+                                                ("diff --from-cluster", " get --raw "), ("plan --from-cluster", " get sts,")])
+def test_lost_reply_is_a_failure_of_kubectl(workspace: Any, reply_with: Any, words: str, pattern: str, text: str) -> None:
+    reply_with(pattern, text)
+    result = workspace.run(*words.split(), "cluster.yaml")
+    assert (result.returncode, result.stdout, "kubectl succeeded, but" in result.stderr) == (4, "", True), result.stderr
+    assert not (workspace.directory / "writes").exists()
+
+
+def test_lost_list_of_pods(workspace: Any, reply_with: Any) -> None:
+    reply_with(" get pods -l ", "")
+    assert workspace.run("plan", "--from-cluster", "cluster.yaml").returncode == 4
+
+
+@pytest.mark.parametrize("item", ['{"kind": "Secret"}', "5", '{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "my-key"}, "data": 5}'])
+def test_odd_secret(workspace: Any, reply_with: Any, item: str) -> None:
+    reply_with(" Secret/", EMPTY.replace("[]", f"[{item}]"))
+    assert workspace.run("status", "cluster.yaml").returncode in (1, 5)
+
+
+@pytest.mark.parametrize("value", [5, True, None, ["a"], {"a": 1}])
+def test_setting_that_is_no_string(workspace: Any, value: Any) -> None:
+    live = json.loads(live_text(workspace))
+    for one in live["items"]:
+        if one["kind"] == "ConfigMap":
+            one["data"] = dict.fromkeys([*one.get("data", ()), "BK_ledgerDirectories"], value)
+    workspace.write("live.json", json.dumps(live))
+    for command in ("plan", "diff", "status"):
+        assert workspace.run(command, "--live=live.json", "cluster.yaml").returncode in (0, 1)
+
+
+def test_integers_with_a_decimal_point(workspace: Any) -> None:
+    plain = workspace.write("plain.json", live_text(workspace))
+    floats = workspace.write("floats.json", re.sub(r'(": \d+)(?=[,}])', r"\1.0", live_text(workspace)))
+    for command in ("plan", "diff", "status"):
+        expected, actual = (workspace.run(command, f"--live={file}", "cluster.yaml") for file in (plain, floats))
+        assert (actual.returncode, actual.stdout) == (expected.returncode, expected.stdout)
+
+
+def test_record_after_an_editor(workspace: Any) -> None:
+    file = workspace.deployment("cluster.yaml", {})
+    workspace.run("verify", "--write", "--record=record", file)
+    workspace.write("record", "\ufeff" + (workspace.directory / "record").read_text().replace("\n", " \t\r\n") + "\n\n")
+    assert workspace.run("verify", "--record=record", file).returncode == 0
+    assert workspace.run("verify", "--record=record", "--set=BookkeeperCluster.spec.replicas=5", file).returncode == 1
+
+
+def test_abort_of_jsonnet_is_no_lack_of_memory(workspace: Any) -> None:
+    result = workspace.run("jsonnet", workspace.write("yaml.jsonnet", r"std.parseYaml('a: 1\n---\nb: 2\n')"))
+    assert result.returncode == 0 or ("std.parseYaml" in result.stderr and "memory" not in result.stderr), result.stderr
