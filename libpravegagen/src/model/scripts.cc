@@ -123,6 +123,12 @@ std::string zookeeper_moved() {
   return concat({"\n", kScript});
 }
 
+std::string_view zookeeper_client_options() {
+  return
+#include "shell/zookeeper-client-options.sh.inc"
+      ;
+}
+
 std::string zookeeper_new_member() {
   constexpr std::string_view kScript =
 #include "shell/zookeeper-new-member.sh.inc"

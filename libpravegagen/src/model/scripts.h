@@ -51,6 +51,8 @@ inline constexpr std::int64_t kPatchFailedExitCode = 70;
 [[nodiscard]] std::string zookeeper_moved();
 // For env.sh of pravega/zookeeper: a member with an empty volume joins the ensemble, or waits for a quorum of all members.
 [[nodiscard]] std::string zookeeper_new_member();
+// Defines the function keep_only_properties, and calls it in a probe or stop hook, so that its JVM does not collide with the server.
+[[nodiscard]] std::string_view zookeeper_client_options();
 
 // ZooKeeper's readiness with TLS, for bash.
 [[nodiscard]] std::string zookeeper_ready();

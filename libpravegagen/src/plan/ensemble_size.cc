@@ -64,6 +64,7 @@ void store_size(const ComparedObject& ensemble, const RolloutState& state, std::
   const std::int32_t port = container == nullptr ? 0 : zookeeper_ports(at(*container, "ports")).client;
   // The script waits for a quorum, so it needs a time limit.
   const std::string script = "trap 'if ((SECONDS > 1800)); then echo \"The ensemble has no quorum after 30 minutes\"; exit 1; fi' DEBUG\n" +
+                             std::string(scripts::zookeeper_client_options()) + "keep_only_properties\n" +
                              scripts::zookeeper_size(ensemble.name, "localhost", "localhost", port, size);
   actions.push_back({concat({"Store the new ensemble size (", std::to_string(size), ") of ", title_of(ensemble), " in ZooKeeper"}),
                      op::Exec{std::string(names::kZookeeperContainer), script}, reference_of(ensemble).pod(0), Pods::none});

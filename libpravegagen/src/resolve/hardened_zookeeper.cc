@@ -233,8 +233,8 @@ void resolve_config(const ZookeeperResource& resource, const ZookeeperPorts& por
     model.config.data.set("logback-quiet.xml", zookeeper_logback("ERROR"));
     jvm_options.emplace_back("-Dlogback.configurationFile=/conf/logback.xml");
   }
-  model.config.data.set("env.sh",
-                        model.config.data.at("env.sh") + scripts::zookeeper_moved() + zookeeper_before_start(join(jvm_options, " ")));
+  model.config.data.set("env.sh", concat({model.config.data.at("env.sh"), scripts::zookeeper_moved(), scripts::zookeeper_client_options(),
+                                          zookeeper_before_start(join(jvm_options, " "))}));
   model.config.data.set("pre-stop.sh", scripts::zookeeper_pre_stop(is_official_zookeeper(resource.spec)));
 }
 
