@@ -71,6 +71,13 @@ class NextTest(StorageCase):
         self.assertRegex(self.world.writes[0], WRITES[0])
         self.assert_recovered()
 
+    def test_streams_without_their_metadata_are_not_recovered(self) -> None:
+        self.delete(lambda kind, name: kind not in ("Pod", VOLUME) and "Cluster" not in kind and name != CLAIM)
+        self.assert_rejected("the PVCs of ZooKeeper and the bookies are gone")
+        self.remove_metadata("annotations")  # A plain apply writes no record.
+        self.delete_claim()
+        self.assert_rejected(f"kubectl patch pv {self.volume.name}")
+
     def test_recovery_follows_a_plain_apply(self) -> None:
         self.delete_manifests()
         self.plain_apply({})

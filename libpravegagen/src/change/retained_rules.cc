@@ -64,6 +64,7 @@ class RetainedRules {
       if (runs(data.workload)) continue;
       if (data.config.product != Product::pravega) check_count(data);
       check_completeness(data);
+      if (data.config.component == Component::segment_store) check_orphaned_storage(data);
       if (data.config.component == Component::bookie) check_other_bookies(data);
     }
   }
@@ -211,6 +212,29 @@ class RetainedRules {
         data, was_used(data) ? Verdict::data_loss : Verdict::uncertain, "missing " + data.workload.name,
         concat({"only some PVCs of ", title(data.workload), " exist, so its pods would start with empty volumes for ", abridged(missing)}),
         kRestoreAll);
+  }
+
+  // Only the PVC of long-term storage has a finalizer, so the deletion of a namespace or of all PVCs leaves only that one. If ZooKeeper or
+  // the bookies still have PVCs, the rules for those report the loss.
+  void check_orphaned_storage(const StoredData& stores) {
+    const auto has_streams = [&](const ComparedObject* claim) {
+      const bool is_recorded = !at(claim->tree, {"metadata", "annotations", stores.annotation()}).is_null();
+      return comparison_.after.find(*claim) != nullptr && (is_recorded || !at(claim->tree, {"status", kRecoveredMember}).is_null());
+    };
+    const auto claim = std::ranges::find_if(stores.claims, has_streams);
+    const StoredData* ensemble = volumes_.ensemble_of(stores.config);
+    const ObjectList bookies = volumes_.bookies_of(stores);
+    const auto keeps_data = [&](const StoredData& one) {
+      return (&one == ensemble || std::ranges::count(bookies, &one.workload) > 0) && (one.count > 0 || runs(one.workload));
+    };
+    if (claim == stores.claims.end() || (ensemble == nullptr && bookies.empty()) || std::ranges::any_of(volumes_.all(), keeps_data)) return;
+    const bool has_both = ensemble != nullptr && !bookies.empty();
+    report(stores, Verdict::data_loss, "long-term storage",
+           concat({title(**claim), " has the streams of a previous installation, but the PVCs of ", ensemble == nullptr ? "" : "ZooKeeper",
+                   has_both ? " and " : "", bookies.empty() ? "" : "the bookies",
+                   " are gone, and new servers cannot read the streams without them"}),
+           lost_metadata_advice(at((*claim)->tree, "spec").text_at("volumeName")) +
+               "; or, to start an empty cluster, first run `pravegagen teardown --delete-data`");
   }
 
   // Whether the live StatefulSet of the ensemble has created all of its PVCs after those of the bookies.

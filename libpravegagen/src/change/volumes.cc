@@ -178,6 +178,12 @@ const StoredData* Volumes::ensemble_of(const effective::ServerConfig& client) co
   return nullptr;
 }
 
+std::string lost_metadata_advice(std::string_view volume) {
+  return concat({"keep the volume with `kubectl patch pv ", volume.empty() ? "VOLUME" : volume,
+                 R"( -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, and then restore a backup or salvage the streams)",
+                 " (see \"Disaster recovery\" in the manual)"});
+}
+
 std::string ledgers_annotation(const effective::ServerConfig& server) {
   return concat({kOwnRecord, "-ledgers-", fnv1a(server.ensemble.chroot + server.ledger_path.value)});
 }

@@ -11,6 +11,12 @@
 
 namespace pvg::change {
 
+// A plan replaces a deleted PVC of long-term storage with its successor in the live state. The successor's status has this member.
+inline constexpr std::string_view kRecoveredMember = "recovered";
+
+// Returns how to keep the data of such a PVC, and how to use it, when the volumes of ZooKeeper and the bookies are gone.
+[[nodiscard]] std::string lost_metadata_advice(std::string_view volume);
+
 using ObjectList = std::vector<const ComparedObject*>;
 
 // A rendered workload, or a StatefulSet outside the input that only the records on its PVCs describe.

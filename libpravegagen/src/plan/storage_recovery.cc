@@ -261,7 +261,7 @@ std::vector<StorageRecovery> find_recoveries(const std::vector<ComparedObject>& 
     if (!recovery) continue;
     if (!recovery->has_new_claim) {
       std::erase_if(live, [&](const ComparedObject& one) { return object_key(one) == object_key(claim); });
-      live.emplace_back(recovery->claim).tree.set("status", Value::map({{"phase", "Bound"}}));
+      live.emplace_back(recovery->claim).tree.set("status", Value::map({{"phase", "Bound"}, {change::kRecoveredMember, true}}));
     }
     out.push_back(std::move(*recovery));
   }

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "change/volumes.h"
 #include "live/ownership.h"
 #include "resources/limits.h"
 #include "resources/object_names.h"
@@ -36,6 +37,18 @@ std::string listed(std::vector<std::string> names) {
   return join(names, ", ") + (count > kMostNames ? " and " + std::to_string(count - kMostNames) + " more" : "");
 }
 
+std::string orphan_message(const ObservedObject& claim) {
+  return "the PVC was deleted, but a finalizer keeps its data; the PVCs of ZooKeeper and the bookies are gone from this namespace, and new "
+         "servers cannot read the streams without them; " +
+         change::lost_metadata_advice(claim.volume);
+}
+
+bool keeps_metadata(const ObservedObject& object) {
+  const auto is_deleted = [](const Trouble& trouble) { return trouble.reason == Reason::terminating; };
+  const bool is_of_servers = object.kind == ObjectKind::claim && object.cluster.kind != ObjectKind::pravega_cluster;
+  return object.workload || (is_of_servers && std::ranges::none_of(object.troubles, is_deleted));
+}
+
 class Judge {
  public:
   Judge(const ClusterName& cluster, const ClusterMembers& members) : members_(members) { out_.cluster = cluster; }
@@ -55,8 +68,9 @@ class Judge {
       for (const Trouble& trouble : object->troubles) {
         find(title_of(object->kind, object->name), trouble);
         if (!trouble.replace_if.empty()) out_.findings.back().repair = replace_command(*object);
-        if (object->kind == ObjectKind::claim && trouble.reason == Reason::terminating)
-          describe_user(*object, out_.findings.back().trouble);
+        if (object->kind != ObjectKind::claim || trouble.reason != Reason::terminating) continue;
+        describe_user(*object, out_.findings.back().trouble);
+        if (members_.is_orphaned && trouble.weight == Weight::blocks) out_.findings.back().trouble.message = orphan_message(*object);
       }
     }
     for (const ObservedObject* object : members_.objects) {
@@ -437,10 +451,13 @@ std::vector<ClusterStatus> cluster_statuses(const ObservedObjects& objects, cons
   for (const auto& [key, object] : objects) {
     if (expected.empty() && !object.is_guess) clusters[key_of(object.cluster)];
   }
+  std::set<std::string> intact_namespaces;
   for (const auto& [key, object] : objects) {
     const auto found = clusters.find(key_of(object.cluster));
     if (found != clusters.end()) found->second.objects.push_back(&object);
+    if (keeps_metadata(object)) intact_namespaces.insert(object.cluster.namespace_);
   }
+  for (auto& [key, members] : clusters) members.is_orphaned = !intact_namespaces.contains(std::get<1>(key));
   check_writable_bookies(clusters);
   std::vector<ClusterStatus> out;
   out.reserve(clusters.size());

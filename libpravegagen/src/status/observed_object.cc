@@ -256,6 +256,7 @@ void observe_modification(const ClaimView& claim, ObservedObject& out) {
 
 void observe_claim(const ClaimView& claim, ObservedObject& out) {
   out.troubles = claim_troubles(claim);
+  out.volume = claim.volume_name();
   out.local_provisioner = local_provisioner(claim);
   if (claim.phase() == ClaimPhase::pending) out.awaited = Awaited::volume;
   if (out.troubles.empty()) observe_expansion(claim, out);

@@ -108,6 +108,7 @@ struct ObservedObject {
   std::optional<FailedCreate> failed_create;
   std::map<std::string, std::string, std::less<>> claim_mounts;  // The names of a pod's persistent volumes, by mount path.
   std::string service;                                           // The headless Service of a StatefulSet.
+  std::string volume;                                            // The PersistentVolume of a PVC.
   std::string local_provisioner;                                 // The provisioner of a PVC, if each node has its own copy of the volume.
   // A segment store reports the Services of its bookies, and how many of them a ledger needs.
   std::vector<ServiceName> bookie_services;

@@ -21,6 +21,7 @@ struct ClusterMembers {
   std::vector<Finding> shared;        // Findings that concern both a BookkeeperCluster and the PravegaCluster that uses it.
   bool has_writable_bookies = false;  // The bookies have confirmed that enough of them are writable.
   bool lacks_bookies = false;         // Too few would be writable even if all pods were ready.
+  bool is_orphaned = false;           // The namespace has no workload, and no PVC of ZooKeeper or bookies that will remain.
 };
 
 // The fields of the upstream operators' status count only the servers.
