@@ -19,13 +19,26 @@ namespace pvg {
 namespace {
 
 constexpr std::string_view kWaiverHint = "; if the value is not secret, waive PVG1532";
+constexpr std::string_view kEcsCure =
+    "remove the credentials from the URI, and set ecs.credentials to the name of a Secret that has the keys ACCESS_KEY_ID and SECRET_KEY";
 
 struct PlainSecret {
   FieldPath path;
+  std::string variable;  // The property, variable or flag whose value is or contains the secret.
   std::string name;
   std::string value;
   bool is_entire_value = false;  // Otherwise, it is part of a longer text.
 };
+
+// Returns the name of an annotation or label without its prefix. The name is empty if the key only describes or locates a secret, as
+// checksum/password and vault.hashicorp.com/agent-inject-secret-password do.
+std::string_view unqualified(std::string_view key) {
+  const std::size_t slash = key.rfind('/');
+  if (slash == std::string_view::npos) return key;
+  const std::string_view prefix = key.substr(0, slash);
+  const bool is_digest = prefix.starts_with("checksum") || has_one_ending(prefix, {"checksum", "hash"});
+  return is_digest || prefix.starts_with("vault.") ? std::string_view() : key.substr(slash + 1);
+}
 
 class CredentialSearch {
  public:
@@ -46,10 +59,8 @@ class CredentialSearch {
     const bool moves_secrets = std::ranges::count(moved_, &value) > 0;
     for (const Member& member : members(value)) {
       if (moves_secrets && member.value.is_string() && is_inline_secret(member.key, member.value.string())) continue;
-      // An annotation such as checksum/password or vault.hashicorp.com/agent-inject-secret-password only describes a secret.
-      const bool is_qualified = member.key.find('/') != std::string::npos;
       path_.emplace_back(member.key);
-      visit(member.value, member.key == "value" ? value.text_at("name") : is_qualified ? std::string_view() : member.key);
+      visit(member.value, member.key == "value" ? value.text_at("name") : unqualified(member.key));
       path_.pop_back();
     }
     std::string_view flag;
@@ -66,11 +77,11 @@ class CredentialSearch {
   void visit_text(std::string_view text, std::string_view name) {
     const bool is_user_database = name == "passwd" && text.find(":x:") != std::string_view::npos;
     if (!name.empty() && !is_user_database && is_credential(name, text)) {
-      found_.push_back({FieldPath(path_), std::string(name), std::string(text), true});
+      found_.push_back({FieldPath(path_), std::string(name), std::string(name), std::string(text), true});
       return;
     }
     for (const SecretInText& part : find_credentials(text))
-      found_.push_back({FieldPath(path_), std::string(part.name), std::string(part.value)});
+      found_.push_back({FieldPath(path_), std::string(name), std::string(part.name), std::string(part.value)});
   }
 
   std::vector<const Value*> moved_;
@@ -81,10 +92,7 @@ class CredentialSearch {
 bool is_under(const FieldPath& path, std::string_view key) { return std::ranges::count(path.parts(), PathPart(std::string(key))) > 0; }
 
 std::string storage_cure(const PlainSecret& secret) {
-  if (is_under(secret.path, "ecs")) {
-    return "remove the credentials from the URI, and set ecs.credentials to the name of a Secret that has the keys ACCESS_KEY_ID and "
-           "SECRET_KEY";
-  }
+  if (is_under(secret.path, "ecs") || secret.variable.starts_with("EXTENDEDS3_")) return std::string(kEcsCure);
   if (is_under(secret.path, "env")) return "set this variable with valueFrom.secretKeyRef in spec.pravega.segmentStoreContainerEnv instead";
   return "remove the credentials from this value; for S3, Azure and GCP, set credentialsSecret to the name of a Secret that contains them";
 }
@@ -110,10 +118,11 @@ std::string cure_for(const PlainSecret& secret, std::string_view kind) {
   if (is_jvm_option || is_in("jvmOptions")) {
     return "store this JVM option in a Secret, mount that file with the pod template, and write @FILE instead of the option";
   }
-  if (kind == "BookkeeperCluster" && is_in("options")) {
-    return concat({"remove this option, and set the variable BK_", key,
-                   " with valueFrom.secretKeyRef for the container \"bookie\" in spec.podTemplate"});
+  // The servers log these variables at each start, even if the value comes from a Secret.
+  if ((kind == "BookkeeperCluster" && is_in("options")) || secret.variable.starts_with("BK_")) {
+    return "remove this setting, because a bookie also writes it to its log; for TLS, use spec.tls, whose passwords are files";
   }
+  if (secret.variable.starts_with("EXTENDEDS3_")) return std::string(kEcsCure);
   if (kind == "ConfigMap") return "store the value in a Secret, and set this variable with valueFrom.secretKeyRef in the pod template";
   if (is_in("value")) return "store the value in a Secret, and replace `value` with valueFrom.secretKeyRef";
   return "store the value in a Secret, and pass it to the container as a volume or with valueFrom.secretKeyRef";

@@ -273,7 +273,7 @@ template <>
 const Table& table_of<ZookeeperClusterSpec>() {
   using Spec = ZookeeperClusterSpec;
   static constexpr Field kFields[] = {
-      field<&Spec::image>("image", {.doc = "Container image of the ZooKeeper servers. The defaults of its fields apply only if you set it. "
+      field<&Spec::image>("image", {.doc = "Container image of the ZooKeeper servers. If you set it, set both `repository` and `tag`. "
                                            "It is required with a registry mirror, or with a digest for `pravega/zookeeper:0.2.15`.\n"
                                            "In operator mode, the defaults of its fields always apply.",
                                     .operator_default = "{}",

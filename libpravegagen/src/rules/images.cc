@@ -110,6 +110,7 @@ void ensemble_image(const ZookeeperResource& resource, DecodeContext& context) {
   const std::string& repository = value_or_empty(image.repository);
   const std::string& tag = value_or_empty(image.tag);
   check_tag(image.tag, &field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::tag>, context);
+  if (context.mode() == Mode::hardened) return;  // check_zookeeper_defects() rejects these inputs.
   if (repository == kOfficialZookeeper && tag.empty()) {
     context.warning(Code::unknown_release, field_path<&ZookeeperClusterSpec::image, &ZookeeperImage::repository>(),
                     "the official zookeeper image needs an explicit tag, because the default tag is for the pravega/zookeeper image",

@@ -4,6 +4,7 @@
 
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
+#include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
 
@@ -27,12 +28,30 @@ bool can_lose_writes(const ZookeeperClusterSpec& spec) {
   return is_zookeeper_below(version, version.starts_with("3.9.") ? "3.9.2" : "3.8.4");
 }
 
+// The defaults of the two fields are those of pravega/zookeeper. They apply only if the other field shows that this image is meant.
+bool check_complete_image(const ZookeeperResource& resource, Diagnostics& diagnostics) {
+  const std::string& repository = value_or_empty(resource.spec.image->repository);
+  const std::string& tag = value_or_empty(resource.spec.image->tag);
+  if (repository.ends_with("pravega/zookeeper") || tag.starts_with("0.2.")) return true;
+  const auto require = [&](std::string_view field, std::string_view value, std::string_view previous) {
+    diagnostics.add(diagnostic_at(
+        *resource.document, Severity::error, Code::missing_field, FieldPath{"spec", "image"} / field,
+        concat({"this field is required when spec.image is set, because its default, ", previous,
+                ", is for an end-of-life image that can lose writes"}),
+        concat({set_hint(concat({"spec.image.", field}), value), "; to keep the image of a running cluster, set it to ", previous})));
+  };
+  if (repository.empty()) require("repository", kOfficialZookeeper, "pravega/zookeeper");
+  if (tag.empty()) require("tag", kMaintainedZookeeper, "0.2.15");
+  return !repository.empty() && !tag.empty();
+}
+
 }  // namespace
 
 void check_zookeeper_defects(const Program& program, Diagnostics& diagnostics) {
   for (const ZookeeperResource& resource : program.zookeeper) {
+    if (!resource.spec.image || !check_complete_image(resource, diagnostics)) continue;
     // A single member has no follower.
-    if (!resource.spec.image || resource.spec.replicas == 1 || !can_lose_writes(resource.spec)) continue;
+    if (resource.spec.replicas == 1 || !can_lose_writes(resource.spec)) continue;
     const std::string_view subject = value_or_empty(resource.spec.image->repository).empty()
                                          ? "without a repository, the image is pravega/zookeeper, which"
                                          : "this image";
