@@ -1,5 +1,6 @@
 // The sizes of `pravegagen init`: init('production', zones=['a', 'b', 'c']) returns the mixins config, zookeeper, bookkeeper and cluster.
-// They contain everything of that file except names, long-term storage, scopes, authentication and TLS.
+// They contain everything of that file except names, the namespace, long-term storage and the example team. `name` starts the names of
+// the Secrets.
 // tests/cli/jsonnet compares the two.
 local sizes = {
   laptop: {
@@ -54,13 +55,26 @@ local networkPolicy = {
   }],
 };
 
-function(size, zones=[])
+local security(name) = {
+  tls: { static: { controllerSecret: name + '-controller-tls', segmentStoreSecret: name + '-segment-store-tls' } },
+  authentication: {
+    enabled: true,
+    controllerTokenSecret: name + '-servers',
+    segmentStoreTokenSecret: name + '-servers',
+    serverUser: 'servers',
+    users: [{ name: 'servers', passwordSecret: name + '-servers', admin: true }],
+  },
+};
+
+function(size, zones=[], name='pravega')
   assert std.objectHas(sizes, size) : 'the size must be laptop, small or production, got ' + std.toString(size);
   assert zones == [] || (size != 'laptop' && std.length(zones) >= 3) : 'zones requires the size small or production, and three or more zones';
   local s = sizes[size];
   local isLaptop = size == 'laptop';
-  local metrics = when(size == 'production', { metrics: { provider: 'prometheus' } });
-  local replicas = std.toString(if zones == [] then s.replicas else 2);
+  local isProduction = size == 'production';
+  local metrics = when(isProduction, { metrics: { provider: 'prometheus' } });
+  // The recovery of a ledger needs a zone that the ledger does not use.
+  local replicas = std.toString(if std.length(zones) == 3 then 2 else s.replicas);
   local options = {
     'pravegaservice.container.count': std.toString(s.containers),
     'controller.container.count': std.toString(s.containers),
@@ -74,6 +88,7 @@ function(size, zones=[])
       spec: { ipFamilies: ['IPv4'] }
             + when(zones == [] && 'nodes' in s, { nodes: s.nodes })
             + when(zones != [], { zones: zones, minDomains: 3 })
+            + when(isProduction, { certManager: { keyStorePassword: { secretName: name + '-servers', key: 'keyStorePassword' } } })
             + when(!isLaptop, {
               'assert': { survives: { [if zones == [] then 'nodes' else 'zones']: 1, writes: true } },
               networkPolicy: networkPolicy,
@@ -103,7 +118,7 @@ function(size, zones=[])
       },
     }),
     cluster: mixin({
-      spec: {
+      spec: when(isProduction, security(name)) {
         version: '0.13.0',
         pravega: metrics + when(!isLaptop, { controllerPodTemplate: onAmd64, segmentStorePodTemplate: onAmd64 }) {
           image: { repository: 'pravega/pravega' },

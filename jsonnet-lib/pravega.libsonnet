@@ -11,7 +11,7 @@ local constructors = import 'constructors.libsonnet';
 // list() sorts objects in the same order as pravegagen: by these groups of roles, then by component, then by name.
 local groups = [
   ['serviceAccount', 'role', 'roleBinding', 'clusterRole', 'clusterRoleBinding'],
-  ['agent', 'certificate', 'configMap', 'logging', 'secret', 'streams', 'topology', 'users', 'variables'],
+  ['agent', 'ca', 'certificate', 'configMap', 'issuer', 'logging', 'secret', 'selfSignedIssuer', 'streams', 'topology', 'users', 'variables'],
   ['volume'],
   ['claim'],
   ['adminService', 'externalService', 'externalServices', 'headlessService', 'service'],

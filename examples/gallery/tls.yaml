@@ -1,10 +1,10 @@
-# TLS from clients to controllers and segment stores, and from all components to ZooKeeper. Requires cert-manager, an Issuer
-# named `ca`, and a Secret `key-stores` with the key store password in the key `password`.
+# TLS from clients to controllers and segment stores, and from all components to ZooKeeper. Requires cert-manager,
+# and a Secret `key-stores` with the key store password in the key `password`.
 apiVersion: pravegagen.io/v1alpha1
 kind: RenderConfig
 metadata: {name: pravegagen, namespace: streams}
 spec:
-  certManager: {issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}
+  certManager: {keyStorePassword: {secretName: key-stores, key: password}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster

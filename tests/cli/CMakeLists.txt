@@ -11,6 +11,11 @@ pravegagen_pytest(edges cli graph/test_edges.py)
 pravegagen_pytest(final-graph cli graph/test_final_graph.py)
 pravegagen_pytest(conflicts cli graph/test_conflicts.py)
 pravegagen_pytest(external-access cli graph/test_external_access.py)
+# The generated CA, the values of --accept, the files of `init`, and damaged replies and files.
+pravegagen_pytest(generated-ca cli graph/test_generated_ca.py)
+pravegagen_pytest(acceptances cli graph/test_acceptances.py)
+pravegagen_pytest(starter-files cli graph/test_starter_files.py)
+pravegagen_pytest(odd-replies cli graph/test_odd_replies.py)
 # The pod for the admin CLI, and what applications need to connect.
 pravegagen_pytest(admin-pod cli graph/test_admin_pod.py)
 pravegagen_pytest(client-access cli graph/test_client_access.py)

@@ -76,7 +76,7 @@ ALL_KINDS = Deployment("all kinds of objects", merged(HARDENED.specs, {
          "pravega": {"controllerReplicas": None, "longtermStorage": {"filesystem": {"nfs": {"server": "nas.example.com", "path": "/pravega"}}},
                      "options": {"bookkeeper.digest.password": "example"}}},
 }), ("networkPolicy={enabled: true, apiServer: [192.0.2.1/32], clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}", "monitoring={podMonitor: true, rules: true}",
-     "autoscaling.controller={min: 2, max: 4}", "certManager={issuerRef: {name: ca}, keyStorePassword: {secretName: key-stores, key: password}}"))
+     "autoscaling.controller={min: 2, max: 4}", "certManager={keyStorePassword: {secretName: key-stores, key: password}}"))
 # The numbers are weights. Deployments with one component are more frequent, because they are several times faster.
 DEPLOYMENTS = (
     (HARDENED, 3), (OPERATOR_MODE, 2), (ZOOKEEPER, 2), (LARGE_ZOOKEEPER, 3), (BOOKKEEPER, 5), (UPSTREAM_BOOKKEEPER, 4), (ONE_NODE, 1),

@@ -9,6 +9,7 @@
 #include "cli/request.h"
 #include "live/views.h"
 #include "model/checksum.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "reconcile/requests.h"
 #include "reconcile/resource_groups.h"
@@ -25,8 +26,8 @@ std::string rejection_text(const pvg::Stages& plan) {
   for (const pvg::Blocker& blocker : plan.blockers) {
     out += pvg::concat({"\n", blocker.object, ": ", blocker.message, " [", code_text(blocker.code), "]. Hint: ", blocker.hint});
     if (blocker.risk != pvg::Risk::data_loss) continue;
-    out +=
-        "; if you have migrated the data, or accept losing it, annotate the custom resource with pravegagen.io/accept: " + blocker.name();
+    out += pvg::concat(
+        {"; if ", pvg::accept_condition(blocker.code), ", annotate the custom resource with pravegagen.io/accept: ", blocker.name()});
   }
   return out;
 }

@@ -39,7 +39,7 @@ constexpr std::string_view kHookRules = R"(rules:
 - {apiGroups: [apps], resources: [deployments, statefulsets]}
 - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers]}
 - {apiGroups: [batch], resources: [jobs]}
-- {apiGroups: [cert-manager.io], resources: [certificates]}
+- {apiGroups: [cert-manager.io], resources: [certificates, issuers]}
 - {apiGroups: [monitoring.coreos.com], resources: [podmonitors, prometheusrules]}
 - {apiGroups: [networking.k8s.io], resources: [networkpolicies]}
 - {apiGroups: [policy], resources: [poddisruptionbudgets]}

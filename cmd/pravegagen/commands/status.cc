@@ -19,9 +19,11 @@
 #include "io/data_health.h"
 #include "io/files.h"
 #include "io/inputs.h"
+#include "io/issuers.h"
 #include "io/platform.h"
 #include "io/secret_keys.h"
 #include "io/streams_record.h"
+#include "status/ca_renewal.h"
 #include "text/trim.h"
 
 namespace cli {
@@ -192,6 +194,7 @@ int ask(const Arguments& given, const Request& request) {
     if ((first.ok() && first.finding_count() == 0) || left <= Clock::duration::zero()) {
       if (first.ok()) {
         read_secret_keys(connection, watched.objects, read);
+        pvg::observe_ca_renewal(read_issuers(connection, watched.objects), watched.objects);
         read_data_health(connection, first.output(), read);
       }
       const pravegagen::Result now = watch_status(watched, request.format);

@@ -196,6 +196,7 @@ std::vector<Finding> findings(const Input& input) {
   check_replicas(comparison);
   check_objects(comparison);
   check_clients(comparison);
+  check_issuers(comparison);
   check_startup_inputs(comparison);
   check_retained_volumes(comparison);
   check_streams(comparison);

@@ -77,6 +77,8 @@ void check_startup_inputs(Comparison& comparison);
 void check_clients(Comparison& comparison);
 // Checks the declared scopes and streams.
 void check_streams(Comparison& comparison);
+// Checks the CA that signs the certificates of the servers.
+void check_issuers(Comparison& comparison);
 // Checks the number of servers, and how many of them restart at once.
 void check_replicas(Comparison& comparison);
 // Checks the configuration of a server. `is_in_place` is false if the new server starts with new volumes and replaces the old one.

@@ -99,7 +99,9 @@ void check_identities(Comparison& comparison) {
     if (candidates.size() == 1 && removed_count[name.kind] == 1) successor = candidates.begin();
     const bool moves_ledgers = std::find(replaced.begin(), replaced.end(), name) != replaced.end();
     if (successor != candidates.end()) {
-      comparison.report_cluster(*(*successor)->after.front(), renamed_finding(name, (*successor)->name, moves_ledgers));
+      Finding finding = renamed_finding(name, (*successor)->name, moves_ledgers);
+      finding.aliases.push_back(accept_key(finding.code, concat({name.kind, "/", name.name})));  // A live plan asks for the old name.
+      comparison.report_cluster(*(*successor)->after.front(), std::move(finding));
     } else if (comparison.old_context.find(*entry.second) == nullptr) {
       // Only previous files show that a resource was removed. In a live state, it can belong to another input.
       comparison.report_cluster(

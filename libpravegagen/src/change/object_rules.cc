@@ -1,4 +1,4 @@
-// The rules for single objects: fields that the API server does not update, PVCs that would no longer be used, and Certificates.
+// The rules for single objects: fields that the API server does not update, and PVCs that would no longer be used.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -55,16 +55,6 @@ void check_claim_field(const ComparedObject& claim, const FieldChange& field, Co
                                              : ": the API server accepts only a size increase for an existing PersistentVolumeClaim"}),
                             is_class ? "set the field to a VolumeAttributesClass with the parameters that you want"
                                      : "restore the previous value, or create a new PersistentVolumeClaim and copy the data to it"});
-}
-
-void check_issuer(const ComparedObject& certificate, const FieldChange& field, Comparison& comparison) {
-  if (field.path != "spec.issuerRef.name" && field.path != "spec.issuerRef.kind") return;
-  comparison.report_cluster(
-      certificate,
-      {Verdict::prefers_plan, Code::tls_step, "issuer",
-       "if you apply this change without a plan, the servers load certificates from the new issuer at different times, so they "
-       "can reject each other",
-       "make your clients trust both CAs, then run `pravegagen apply`, which restarts the servers in order"});
 }
 
 void check_claim_templates(const ObjectDifference& difference, const ComparedObject& set, Comparison& comparison) {
@@ -173,7 +163,6 @@ void check_objects(Comparison& comparison) {
     const ComparedObject& object = *comparison.after.find(difference.object);
     for (const FieldChange& field : difference.fields) {
       check_immutable_field(object, field, comparison);
-      if (object.kind == "Certificate") check_issuer(object, field, comparison);
       if (object.kind == "PersistentVolumeClaim") check_claim_field(object, field, comparison);
     }
     if (object.kind != "StatefulSet") continue;

@@ -142,7 +142,12 @@ void distribute_objects(const PreviousState& state, const std::function<ChangedG
 
 FindingReports::FindingReports(const std::vector<Source>& sources, const CompileOptions& options, const PreviousState& state,
                                const Run& now)
-    : sources_(sources), options_(options), state_(state), now_(now), unused_(options.accepted.begin(), options.accepted.end()) {}
+    : sources_(sources),
+      options_(options),
+      state_(state),
+      now_(now),
+      unused_(options.accepted.begin(), options.accepted.end()),
+      shared_names_(state.before, state.after) {}
 
 std::vector<Diagnostic> FindingReports::locate(const std::vector<change::Finding>& findings) const {
   const Run& before = state_.run;
@@ -190,19 +195,21 @@ std::vector<Diagnostic> FindingReports::locate(const std::vector<change::Finding
   return out;
 }
 
-bool FindingReports::accepts(const std::string& key) {
+bool FindingReports::accepts(const std::string& key, std::string_view namespace_) {
   unused_.erase(key);
-  return std::find(options_.accepted.begin(), options_.accepted.end(), key) != options_.accepted.end();
+  unused_.erase(with_namespace(key, namespace_));
+  return is_accepted(options_.accepted, key, namespace_);
 }
 
 bool FindingReports::accepts(const change::Finding& finding) {
   if (finding.verdict != change::Verdict::data_loss && finding.verdict != change::Verdict::needs_plan) return false;
-  bool is_accepted = accepts(finding.key());
-  for (const std::string& alias : finding.aliases) is_accepted = accepts(alias) || is_accepted;
-  return is_accepted;
+  bool has_match = accepts(finding.key(), finding.cluster.namespace_);
+  for (const std::string& alias : finding.aliases) has_match = accepts(alias, finding.cluster.namespace_) || has_match;
+  return has_match;
 }
 
 void FindingReports::report_unused(Diagnostics& diagnostics) const {
+  shared_names_.reject_ambiguous(options_.accepted, diagnostics);
   for (const std::string& key : unused_) {
     diagnostics.add({Code::ignored_value,
                      Severity::warning,

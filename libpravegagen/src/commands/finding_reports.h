@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "commands/previous_state.h"
+#include "operations/acceptance.h"
 
 namespace pvg {
 
@@ -19,9 +20,10 @@ class FindingReports {
 
   // Returns whether --accept names the finding. Only errors that a user can take responsibility for can be accepted.
   bool accepts(const change::Finding& finding);
-  bool accepts(const std::string& key);
+  bool accepts(const std::string& key, std::string_view namespace_ = {});
+  [[nodiscard]] const SharedNames& shared_names() const { return shared_names_; }
   [[nodiscard]] bool has_matched(const std::string& key) const { return !unused_.contains(key); }
-  // Warns about each --accept value that has not matched.
+  // Warns about each --accept value that has not matched, and rejects an ambiguous one.
   void report_unused(Diagnostics& diagnostics) const;
 
  private:
@@ -30,6 +32,7 @@ class FindingReports {
   const PreviousState& state_;
   const Run& now_;
   std::set<std::string> unused_;
+  SharedNames shared_names_;
 };
 
 // Adds a warning for each change that a plan would reject. This is for the commands that show differences and do not judge them.

@@ -166,7 +166,7 @@ DecodedInput decode(std::vector<Document> documents, const Compilation& compilat
 }
 
 LinkedInput link(DecodedInput input, const Compilation& compilation) {
-  Links links = link(input.program, input.mode, input.platform.cluster_domain, compilation.diagnostics, !input.platform.issuer.empty());
+  Links links = link(input.program, input.mode, input.platform.cluster_domain, compilation.diagnostics, input.platform.uses_cert_manager);
   return {std::move(input), std::move(links)};
 }
 

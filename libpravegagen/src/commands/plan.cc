@@ -59,7 +59,8 @@ void report_findings(std::vector<change::Finding> findings, FindingReports& repo
       continue;
     }
     stages.blockers.push_back({finding.verdict == Verdict::data_loss ? Risk::data_loss : Risk::forbidden, finding.code, finding.object,
-                               located[i].path.text(), std::move(finding.message), std::move(finding.hint), located[i].location});
+                               located[i].path.text(), std::move(finding.message), std::move(finding.hint), located[i].location,
+                               finding.cluster.namespace_});
   }
 }
 
@@ -76,17 +77,20 @@ Value findings_value(const std::vector<change::Finding>& findings) {
 
 void explain_pool(const BookiePool& pool, FindingReports& reports, Plan& plan) {
   if (pool.is_replaced) {
-    reports.accepts(rename_key(pool.cluster.name));
-    reports.accepts(rename_key(pool.replacement));
+    reports.accepts(rename_key(pool.cluster.name), pool.cluster.namespace_);
+    reports.accepts(rename_key(pool.replacement), pool.cluster.namespace_);
   }
   if (pool.is_replaced || pool.replacement.empty()) return;
   const std::string fact = concat(
       {"BookkeeperCluster \"", pool.cluster.name, "\" stores the same ledgers as \"", pool.replacement, "\" but is not in the input"});
-  const std::string move = "move its ledgers and then delete it, pass --accept " + rename_key(pool.cluster.name);
-  std::erase_if(plan.findings,
-                [&](const change::Finding& finding) { return pool.has_peers && finding.key() == rename_key(pool.replacement); });
+  const std::string move = "move its ledgers and then delete it, pass --accept " +
+                           reports.shared_names().unique(rename_key(pool.cluster.name), pool.cluster.namespace_);
+  const auto is_rename = [&](const change::Finding& finding) {
+    return finding.key() == rename_key(pool.replacement) && finding.cluster.namespace_ == pool.cluster.namespace_;
+  };
+  if (pool.has_peers) std::erase_if(plan.findings, is_rename);
   for (change::Finding& finding : plan.findings) {
-    if (finding.key() != rename_key(pool.replacement)) continue;
+    if (!is_rename(finding)) continue;
     finding.message = fact + ", so it has either been renamed or omitted";
     finding.hint = "to keep it, add it to the input; to " + move;
     return;
@@ -107,6 +111,10 @@ std::optional<Blocker> missing_environment(const Run& run, const CompileOptions&
                  Location{run.program.matrix->source, locate(run.program.matrix->root, {"kind"}).span}};
 }
 
+void add_namespaces(const SharedNames& shared, Stages& stages) {
+  for (Blocker& blocker : stages.blockers) blocker.object = shared.unique(blocker.object, blocker.namespace_);
+}
+
 // Blockers and notes quote addresses, which can contain credentials.
 void mask_sentences(Stages& stages) {
   for (Blocker& blocker : stages.blockers) {
@@ -122,9 +130,9 @@ void report_blockers(const Stages& stages, Diagnostics& diagnostics) {
     problem.location = blocker.location;
     problem.message = std::string(risk_text(blocker.risk)) + ": " + blocker.object + ": " +
                       (blocker.path.empty() ? "" : blocker.path + ": ") + blocker.message;
-    problem.hint = blocker.hint + (blocker.risk == Risk::data_loss
-                                       ? "; if you have already migrated the data, or accept losing it, pass --accept " + blocker.name()
-                                       : "");
+    problem.hint =
+        blocker.hint +
+        (blocker.risk == Risk::data_loss ? concat({"; if ", accept_condition(blocker.code), ", pass --accept ", blocker.name()}) : "");
     diagnostics.add(std::move(problem));
   }
 }
@@ -326,10 +334,11 @@ void complete_plan(const std::vector<Source>& sources, const CompileOptions& opt
   if (!diagnostics.has_errors()) {
     plan.records = plan_update({input, now.platform, old == OldState::live, state.owner, state.foreign, state.pools, recoveries,
                                 std::move(images), std::move(no_environment), [&] { return cluster_metadata(now, input.after); },
-                                [&](const std::string& key) { return reports.accepts(key); }},
+                                [&](const Blocker& blocker) { return reports.accepts(blocker.name(), blocker.namespace_); }},
                                stages);
   }
   reports.report_unused(diagnostics);
+  add_namespaces(reports.shared_names(), stages);
   for (const std::string& key : options.accepted) {
     if (key != kAcceptMissingPods && reports.has_matched(key)) plan.accepted.push_back(key);
   }
@@ -408,6 +417,9 @@ Stages teardown_stages(const Run& run, std::vector<ComparedObject>* live, const 
   Stages stages = teardown({objects, cluster_metadata(run, objects), scope == TeardownScope::data, live, options.accepted, run.platform,
                             unrendered_objects(objects, known), scope == TeardownScope::workloads});
   stages.notes.insert(stages.notes.end(), notes.begin(), notes.end());
+  const SharedNames shared({}, objects);
+  shared.reject_ambiguous(options.accepted, diagnostics);
+  add_namespaces(shared, stages);
   const std::optional<Blocker> blocker = missing_environment(run, options);
   if (blocker && std::ranges::count(options.accepted, blocker->name()) == 0) {
     stages.blockers.push_back(*blocker);

@@ -125,13 +125,14 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
   std::vector<Diagnostic> located = reports.locate(findings);
   for (std::size_t i = 0; i < findings.size(); ++i) {
     Diagnostic& diagnostic = located[i];
+    const std::string key = reports.shared_names().unique(findings[i].key(), findings[i].cluster.namespace_);
     if (findings[i].code == Code::old_input_unusable) {
-      diagnostic.hint += "; or compare both versions yourself and pass --accept " + findings[i].key();
+      diagnostic.hint += "; or compare both versions yourself and pass --accept " + key;
     } else if (findings[i].verdict == change::Verdict::data_loss) {
       diagnostic.message.insert(0, "data loss: ");
-      diagnostic.hint += "; if you have already migrated the data, or accept losing it, pass --accept " + findings[i].key();
+      diagnostic.hint += concat({"; if ", accept_condition(findings[i].code), ", pass --accept ", key});
     } else if (findings[i].verdict == change::Verdict::needs_plan) {
-      diagnostic.hint += "; to let this check pass for a change that goes through a plan, pass --accept " + findings[i].key();
+      diagnostic.hint += "; to let this check pass for a change that goes through a plan, pass --accept " + key;
     }
     diagnostics.add(std::move(diagnostic));
   }

@@ -19,6 +19,7 @@ Graph build_graph(const Model& model) {
     add_certificate(workload, component, graph);
     if (workload.autoscaler) add_autoscaler(*workload.autoscaler, workload.name, workload, component, graph);
   });
+  for (const CaModel& ca : model.cas) add_ca(ca, graph);
   return graph;
 }
 

@@ -34,6 +34,7 @@ void add_network_policy(const WorkloadModel& workload, Component component, Grap
 // overwrites such a policy with this spec instead of omitting it.
 [[nodiscard]] Value inactive_policy_spec();
 void add_certificate(const WorkloadModel& workload, Component component, Graph& graph);
+void add_ca(const CaModel& model, Graph& graph);
 void add_autoscaler(const AutoscalerModel& model, const std::string& name, const WorkloadModel& workload, Component component,
                     Graph& graph);
 // Objects of the Prometheus operator and of Grafana.

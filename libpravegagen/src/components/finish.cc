@@ -5,7 +5,7 @@ namespace pvg {
 namespace {
 
 // What belongs to no namespace cannot have an owner in one: the garbage collector would take it away. Claims outlive what
-// they were made for.
+// they were made for, and so does a generated CA.
 bool can_be_owned(const kube::Object& object) {
   return !std::holds_alternative<kube::PersistentVolume>(object) && !std::holds_alternative<kube::ClusterRole>(object) &&
          !std::holds_alternative<kube::ClusterRoleBinding>(object) && !std::holds_alternative<kube::PersistentVolumeClaim>(object);
@@ -13,7 +13,7 @@ bool can_be_owned(const kube::Object& object) {
 
 void set_owner(const Owners& owners, Node& node) {
   const auto owner = owners.find(node.origin);
-  if (owner != owners.end() && can_be_owned(node.object)) metadata_of(node.object).owner = owner->second;
+  if (owner != owners.end() && can_be_owned(node.object) && node.role != Role::ca) metadata_of(node.object).owner = owner->second;
 }
 
 }  // namespace

@@ -25,6 +25,9 @@ constexpr int kBookies = row_of(Component::bookie).wave;
 int wave_of_kind(const Node& node) {
   constexpr int kLast = std::ranges::max(kComponents, {}, &ComponentRow::wave).wave + 1;
   switch (node.role) {
+    // Argo CD considers an Issuer degraded until the Secret of its CA exists.
+    case Role::issuer:
+    case Role::certificate:
     case Role::size_job: return kFirst + 1;
     case Role::claim: return row_of(Component::segment_store).wave;
     case Role::autoscaler:
@@ -104,7 +107,8 @@ void add_sync_option(std::string_view option, TextMap& annotations) {
 void tell_argocd(const Graph& graph, const Node& node, int wave, TextMap& annotations) {
   annotations.emplace("argocd.argoproj.io/sync-wave", std::to_string(wave));
   // Kinds of other projects may be defined by the same sync.
-  const bool is_foreign = node.role == Role::pod_monitor || node.role == Role::alerts || node.role == Role::certificate;
+  const bool is_foreign =
+      node.role == Role::pod_monitor || node.role == Role::alerts || kube::api_version(node.object).starts_with("cert-manager.io/");
   if (is_foreign) add_sync_option("SkipDryRunOnMissingResource=true", annotations);
   if (serves_stored_data(node)) add_sync_option("Prune=false", annotations);
   // Argo CD does not prune by default, so an ordinary Job would still be complete when the input returns to an earlier version.

@@ -29,6 +29,9 @@ std::string_view role_text(Role role) {
     case Role::external_service: return "externalService";
     case Role::disruption_budget: return "disruptionBudget";
     case Role::network_policy: return "networkPolicy";
+    case Role::self_signed_issuer: return "selfSignedIssuer";
+    case Role::ca: return "ca";
+    case Role::issuer: return "issuer";
     case Role::certificate: return "certificate";
     case Role::autoscaler: return "autoscaler";
     case Role::size_job: return "sizeJob";
@@ -55,6 +58,9 @@ int rank(Role role) {
     case Role::users:
     case Role::streams:
     case Role::secret:
+    case Role::self_signed_issuer:
+    case Role::ca:
+    case Role::issuer:
     case Role::certificate:
     case Role::agent:
     case Role::logging: return 1;

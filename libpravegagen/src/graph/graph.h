@@ -33,6 +33,9 @@ enum class Role : std::uint8_t {
   external_service,  // one for each pod
   disruption_budget,
   network_policy,
+  self_signed_issuer,  // It signs the generated CA.
+  ca,                  // The Certificate of the generated CA.
+  issuer,              // It signs the servers' certificates with the generated CA.
   certificate,
   autoscaler,
   size_job,

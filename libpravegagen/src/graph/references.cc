@@ -23,6 +23,7 @@ constexpr auto kReferenceFields = std::to_array<ReferenceField>({
     {"configMapKeyRef", "ConfigMap", EdgeType::reads},
     {"configMapRef", "ConfigMap", EdgeType::reads},
     {"imagePullSecrets", "Secret", EdgeType::reads},
+    {"issuerRef", "", EdgeType::reads},
     {"nodePublishSecretRef", "Secret", EdgeType::reads},
     {"passwordSecretRef", "Secret", EdgeType::reads},
     {"roleRef", "", EdgeType::binds},

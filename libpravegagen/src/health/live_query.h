@@ -41,6 +41,7 @@ inline constexpr auto kOptionalKinds = std::to_array<ListedKind>({
     {"monitoring.coreos.com/v1", "PodMonitor", "podmonitors.monitoring.coreos.com"},
     {"monitoring.coreos.com/v1", "PrometheusRule", "prometheusrules.monitoring.coreos.com"},
     {"cert-manager.io/v1", "Certificate", "certificates.cert-manager.io"},
+    {"cert-manager.io/v1", "Issuer", "issuers.cert-manager.io"},
 });
 inline constexpr std::string_view kManagedSelector = "app.kubernetes.io/managed-by=pravegagen";
 

@@ -47,6 +47,9 @@ constexpr auto kGeneratedNames = std::to_array<GeneratedNames>({
     {"PravegaCluster", "Secret", "-pravega-secrets"},
     {"PravegaCluster", "PrometheusRule", "-pravega"},
     {"PravegaCluster", "PersistentVolumeClaim PersistentVolume", "-tier2"},
+    {"ZookeeperCluster", "Certificate Issuer", "-zookeeper-generated-ca -zookeeper-generated-ca-self-signed"},
+    {"BookkeeperCluster", "Certificate Issuer", "-bookie-generated-ca -bookie-generated-ca-self-signed"},
+    {"PravegaCluster", "Certificate Issuer", "-pravega-generated-ca -pravega-generated-ca-self-signed"},
 });
 
 const Value& own_labels(const Value& object) { return ObjectView(object).labels(); }

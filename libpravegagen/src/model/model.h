@@ -100,6 +100,15 @@ struct CertificateModel {
   bool client_too = false;  // the server shows it where it is a client itself
 };
 
+// The CA that signs the certificates of one custom resource, unless the input references an issuer.
+struct CaModel {
+  Component component;
+  const Document* origin;
+  kube::ObjectMeta metadata;  // The Certificate, its Secret and the Issuer that uses it have this name.
+  std::string cluster_kind;
+  std::string cluster_name;
+};
+
 // Kubernetes pass-through of one pod, as it goes into the pod.
 struct PodPassThrough {
   Value init_containers;
@@ -450,6 +459,7 @@ struct Model {
   std::vector<ZookeeperModel> zookeeper;
   std::vector<BookieModel> bookkeeper;
   std::vector<PravegaModel> pravega;
+  std::vector<CaModel> cas;
 };
 
 // Calls visit(component, workload) for each workload of a Model, which can be const.

@@ -37,11 +37,11 @@ Tool tool_of(std::string_view text) {
 }
 
 void resolve_issuer(const CertManagerConfig& config, Platform& platform) {
-  if (config.issuer_ref) {
-    platform.issuer = config.issuer_ref->name.value_or("");
-    platform.issuer_kind = config.issuer_ref->kind.value_or("Issuer");
-    platform.issuer_group = config.issuer_ref->group.value_or("cert-manager.io");
-  }
+  const IssuerReference issuer = config.issuer_ref.value_or(IssuerReference());
+  platform.uses_cert_manager = true;
+  platform.issuer = issuer.name.value_or("");
+  platform.issuer_kind = issuer.kind.value_or("Issuer");
+  platform.issuer_group = issuer.group.value_or("cert-manager.io");
   if (config.key_store_password) {
     platform.key_store_secret = config.key_store_password->secret_name.value_or("");
     platform.key_store_key = config.key_store_password->key.value_or("password");
@@ -70,6 +70,14 @@ Value metadata_value(const std::optional<TextMap>& texts) {
 }  // namespace
 
 bool Platform::has(Feature feature) const { return kubernetes >= since(feature); }
+
+TextMap prune_guard_annotations() {
+  TextMap out;
+  for (const PruneGuard& guard : kPruneGuards) {
+    if (!guard.annotation.empty()) out.emplace(guard.annotation, guard.value);
+  }
+  return out;
+}
 
 Platform resolve_platform(const RenderConfigSpec& spec) {
   Platform platform;

@@ -38,6 +38,9 @@ inline constexpr std::array kPruneGuards = {
     PruneGuard{Tool::applyset, "", ""},
 };
 
+// Returns the annotations of all these tools, for an object that must outlive its input whichever tool applies it.
+[[nodiscard]] TextMap prune_guard_annotations();
+
 // Fields of the API that not every supported server knows.
 enum class Feature : std::uint8_t {
   node_zone_labels,       // a node's zone and region through the downward API
@@ -87,7 +90,8 @@ struct Platform {
   std::optional<ScalerRange> controller_scaler;
   std::optional<ScalerRange> segment_store_scaler;
   std::optional<BookieAutoscalerConfig> bookie_scaler;
-  std::string issuer;  // of cert-manager; empty: certificates are the user's
+  bool uses_cert_manager = false;
+  std::string issuer;  // If it is empty, each custom resource gets a generated CA.
   std::string issuer_kind;
   std::string issuer_group;
   std::string key_store_secret;  // whose value is the password of the key stores

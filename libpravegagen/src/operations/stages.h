@@ -68,6 +68,7 @@ struct Blocker {
   std::string message;
   std::string hint;
   std::optional<Location> location = {};
+  std::string namespace_ = {};  // The namespace of the object, if --accept can acknowledge the blocker.
 
   // Returns the value for --accept, such as "PVG1907=PravegaCluster/pravega".
   [[nodiscard]] std::string name() const;

@@ -13,6 +13,7 @@
 #include "compare/workload_change.h"
 #include "health/server_settings.h"
 #include "live/views.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "plan/earlier_releases.h"
 #include "program/kinds.h"
@@ -116,8 +117,8 @@ std::vector<BookiePool> other_pools(const std::vector<ComparedObject>& live, con
           return is_data(claim) && cluster_of(claim) == ClusterName{pool.cluster.kind, pool.cluster.namespace_, pool.replacement};
         });
     // The finding about a rename has the new name, which is unambiguous only until the new bookies exist.
-    pool.is_replaced = std::ranges::count(accepted, rename_key(cluster.second)) > 0 ||
-                       (heirs.size() == 1 && !pool.has_peers && std::ranges::count(accepted, rename_key(heir)) > 0);
+    pool.is_replaced = is_accepted(accepted, rename_key(cluster.second), cluster.first) ||
+                       (heirs.size() == 1 && !pool.has_peers && is_accepted(accepted, rename_key(heir), cluster.first));
     for (const ComparedObject& set : live) {
       if (earlier_releases::shows_rename(set, pool)) pool.is_replaced = true;
       if (is_bookies(set) && cluster_of(set) == pool.cluster && has_bookies(rendered, ObjectView(set).annotation(kReplacedBy)))

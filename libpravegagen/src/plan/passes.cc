@@ -122,7 +122,7 @@ void name_irreversible_step(Draft& plan) {
 void join_stages(Draft& plan) {
   Stages& out = plan.out;
   for (Blocker& blocker : plan.main.blockers) {
-    if (blocker.risk == Risk::data_loss && plan.input.accepts(blocker.name())) {
+    if (blocker.risk == Risk::data_loss && plan.input.accepts(blocker)) {
       out.notes.push_back(accepted_note(blocker.object, blocker.message));
     } else {
       out.blockers.push_back(std::move(blocker));

@@ -25,7 +25,7 @@ struct PlanInput {
   std::vector<Expected> assumed_images;        // A script verifies them if it changes ZooKeeper.
   std::optional<Blocker> missing_environment;  // It blocks a plan that removes pods or PVCs.
   std::function<std::vector<ClusterMetadata>()> metadata;
-  std::function<bool(const std::string&)> accepts;  // Returns whether --accept has this value, and marks the value as used.
+  std::function<bool(const Blocker&)> accepts;  // Returns whether --accept names the blocker, and marks the value as used.
 };
 
 // `stages` can already have the blockers and notes of the change rules. It gets no stages if anything blocks the plan.

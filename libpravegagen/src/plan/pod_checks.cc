@@ -11,6 +11,7 @@
 #include "health/server_settings.h"
 #include "live/ownership.h"
 #include "live/views.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "plan/replacement.h"
 #include "plan/restart.h"
@@ -94,13 +95,15 @@ class PodChecks {
   }
 
   [[nodiscard]] bool is_accepted(Code code, const ComparedObject& workload) const {
-    return std::ranges::count(input_.accepted, accept_key(code, title_of(workload))) > 0;
+    return pvg::is_accepted(input_.accepted, accept_key(code, title_of(workload)), workload.namespace_);
   }
 
   void block(Code code, const ComparedObject& workload, std::string message, std::string hint) {
-    const auto is_same = [&](const Blocker& one) { return one.code == code && one.object == title_of(workload); };
+    const auto is_same = [&](const Blocker& one) {
+      return one.code == code && one.object == title_of(workload) && one.namespace_ == workload.namespace_;
+    };
     if (std::ranges::none_of(blockers_, is_same))
-      blockers_.push_back({Risk::data_loss, code, title_of(workload), {}, std::move(message), std::move(hint)});
+      blockers_.push_back({Risk::data_loss, code, title_of(workload), {}, std::move(message), std::move(hint), {}, workload.namespace_});
   }
 
   // --replace handles the PVCs of its own pod.

@@ -12,6 +12,7 @@
 #include "health/server_settings.h"
 #include "live/views.h"
 #include "model/scripts.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "plan/bookie_removal.h"
 #include "plan/earlier_releases.h"
@@ -64,7 +65,8 @@ class Replacement {
   Replacement(const ServerPod& pod, const RolloutInput& input, const LiveState& live)
       : pod_(pod), input_(input), live_(live), name_(pod.name()), is_bookie_(is_bookies(pod.set)) {
     loss_ = {Risk::data_loss, Code::last_replica, "Pod/" + name_, {}, "entries that have no surviving replica are lost", {}};
-    accepts_loss_ = is_bookie_ && std::count(input.accepted.begin(), input.accepted.end(), loss_.name()) > 0;
+    loss_.namespace_ = pod.set.namespace_;
+    accepts_loss_ = is_bookie_ && is_accepted(input.accepted, loss_.name(), loss_.namespace_);
   }
 
   // A ready pod keeps its volumes. This makes it safe to run the same command again.
@@ -188,7 +190,9 @@ class Replacement {
            loss_.object,
            {},
            "ZooKeeper has no record of the data on this bookie's volumes, so no check can show that other bookies have replicas of it",
-           "correct spec.zookeeperUri, or restore ZooKeeper's volumes from a backup"});
+           "correct spec.zookeeperUri, or restore ZooKeeper's volumes from a backup",
+           {},
+           loss_.namespace_});
       return true;
     }
     const std::int64_t members = WorkloadView(pod_.set).replicas();

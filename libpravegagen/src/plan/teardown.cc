@@ -12,6 +12,7 @@
 #include "health/server_settings.h"
 #include "live/ownership.h"
 #include "live/views.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "plan/abandoned_jobs.h"
 #include "plan/conflicts.h"
@@ -134,7 +135,7 @@ class TeardownPlanner {
       check_removals_.push_back(steps::remove(job));
       const ComparedObject* previous = live_.is_under_way(job) ? live_.find(job) : nullptr;
       const bool has_passed = previous != nullptr && JobView(previous).is_complete() && has_our_marks(previous->tree);
-      if (is_down || has_passed || std::ranges::count(input_.accepted, still_used_key(ensemble)) > 0) continue;
+      if (is_down || has_passed || is_accepted(input_.accepted, still_used_key(ensemble), ensemble.namespace_)) continue;
       Stage& stage =
           out_.stages.emplace_back(new_stage(Component::zookeeper, "Check that no other cluster uses ZooKeeper \"" + ensemble.name + "\""));
       stage.actions.push_back(steps::skip_if_gone(ensemble, "its users then cannot be found"));
@@ -188,9 +189,21 @@ class TeardownPlanner {
     }
     for (auto object = input_.objects.rbegin(); object != input_.objects.rend(); ++object) {
       if (is_workload(*object) || is_data(*object) || goes_with_workload(*object)) continue;
+      if (object->node->role == Role::ca) {
+        note_ca(*object);
+        // cert-manager can be configured to delete the Secret of a Certificate with it.
+        if (!input_.delete_data) continue;
+      }
       stage.actions.push_back(steps::remove(*object));
     }
     if (!stage.actions.empty()) out_.stages.push_back(std::move(stage));
+  }
+
+  void note_ca(const ComparedObject& ca) {
+    const std::string_view secret = at(ca.tree, "spec").text_at("secretName");
+    out_.notes.push_back(
+        input_.delete_data ? concat({"This plan does not delete Secret/", secret, ", which contains the key of the CA."})
+                           : concat({title_of(ca), " and its Secret are kept, so the clients' CA remains valid for a new installation."}));
   }
 
   void remove_data() {
@@ -334,14 +347,13 @@ void protect_kept_data(const TeardownInput& input, const std::vector<ComparedObj
   add_pod_checks(stop, state, PlanPurpose::teardown_with_kept_data, out);
   for (const ComparedObject& set : input.objects) {
     check_finished(set, state, out);
-    const bool is_accepted = std::ranges::count(input.accepted, accept_key(Code::unfinished_change, title_of(set))) > 0;
-    if (is_bookies(set) && !is_accepted)
+    if (is_bookies(set) && !is_accepted(input.accepted, accept_key(Code::unfinished_change, title_of(set)), set.namespace_))
       out.expected.push_back({.object = reference_of(set), .states = {}, .claim_labels = WorkloadView(set).selector()});
   }
   std::erase_if(out.blockers, [&](const Blocker& blocker) {
-    const bool is_accepted = std::ranges::count(input.accepted, blocker.name()) > 0;
-    if (is_accepted) out.notes.push_back(accepted_note(blocker.object, blocker.message));
-    return is_accepted;
+    if (!is_accepted(input.accepted, blocker.name(), blocker.namespace_)) return false;
+    out.notes.push_back(accepted_note(blocker.object, blocker.message));
+    return true;
   });
 }
 

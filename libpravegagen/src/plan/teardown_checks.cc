@@ -16,6 +16,7 @@
 #include "model/scripts.h"
 #include "model/security.h"
 #include "model/shell_template.h"
+#include "operations/acceptance.h"
 #include "operations/steps.h"
 #include "plan/bookie_removal.h"
 #include "plan/conflicts.h"
@@ -70,17 +71,23 @@ void check_users(const ComparedObject& servers, const TeardownInput& input, cons
     const ComparedObject* set = input.delete_data && is_data(live) ? ownership.set_of(live) : &live;
     return set != nullptr && object_key(*set) == object_key(servers);
   };
-  if (std::ranges::none_of(*input.live, is_affected) || std::ranges::count(out.blockers, cluster_title(servers), &Blocker::object) > 0)
-    return;
+  const auto is_same = [&](const Blocker& one) { return one.object == cluster_title(servers) && one.namespace_ == servers.namespace_; };
+  if (std::ranges::none_of(*input.live, is_affected) || std::ranges::any_of(out.blockers, is_same)) return;
   const std::vector<std::string> users = outside_users(servers, input, ownership);
   if (users.empty()) return;
   const std::string message = concat({"these objects are not deleted with it but depend on it, so they would ",
                                       input.delete_data ? "lose their data or metadata: " : "stop working: ", join(users, ", ")});
-  if (std::ranges::count(input.accepted, still_used_key(servers)) > 0) {
+  if (is_accepted(input.accepted, still_used_key(servers), servers.namespace_)) {
     out.notes.push_back(concat({"You acknowledged this with --accept: ", cluster_title(servers), ": ", message, "."}));
   } else {
-    out.blockers.push_back(
-        {Risk::data_loss, Code::still_used, cluster_title(servers), {}, message, "delete those objects first, or keep this resource"});
+    out.blockers.push_back({Risk::data_loss,
+                            Code::still_used,
+                            cluster_title(servers),
+                            {},
+                            message,
+                            "delete those objects first, or keep this resource",
+                            {},
+                            servers.namespace_});
   }
 }
 
@@ -156,7 +163,9 @@ void check_finished(const ComparedObject& set, const LiveState& live, Stages& ou
                             title_of(set),
                             {},
                             cause + ", so the cluster could not start again",
-                            "finish the change with `pravegagen apply` first"});
+                            "finish the change with `pravegagen apply` first",
+                            {},
+                            set.namespace_});
   };
   std::int64_t bookies = 0;
   for (ServerPod pod{set, 0}; pod.ordinal < live.pods_with_claims(set, WorkloadView(set).replicas()); ++pod.ordinal) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "operations/acceptance.h"
 #include "operations/action_json.h"
 #include "printers/bash.h"
 #include "text/trim.h"
@@ -66,9 +67,7 @@ std::string stages_text(const Stages& stages) {
     out.append(blocker.path).append(blocker.path.empty() ? "" : ": ").append(blocker.message);
     out.append(" [").append(code_text(blocker.code)).append("]\n      Hint: ").append(blocker.hint).append("\n");
     if (blocker.risk == Risk::data_loss) {
-      out.append(blocker.code == Code::no_environment ? "      To use the base itself"
-                                                      : "      If you have already migrated the data, or accept losing it");
-      out.append(", pass --accept ").append(blocker.name()).append("\n");
+      out.append("      If ").append(accept_condition(blocker.code)).append(", pass --accept ").append(blocker.name()).append("\n");
     }
   }
   if (stages.blockers.empty() && stages.stages.empty()) out += "No changes are needed.\n";

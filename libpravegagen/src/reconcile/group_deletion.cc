@@ -8,6 +8,7 @@
 #include "health/live_state.h"
 #include "live/ownership.h"
 #include "live/views.h"
+#include "operations/acceptance.h"
 #include "reconcile/group_pass.h"
 #include "reconcile/ownership.h"
 #include "resources/object_names.h"
@@ -228,7 +229,7 @@ std::string threat_to_kept_data(const GroupPass& pass, const Value& resource) {
   std::vector<std::string> accepted;
   acknowledgments_of(pass, accepted);
   const std::string key = accept_key(Code::terminating_claims, title_of(*set));
-  if (std::ranges::count(accepted, key) > 0) return {};
+  if (is_accepted(accepted, key, set->namespace_)) return {};
   return concat({title_of(*set),
                  " has PVCs that are being deleted, and stopping its pods would destroy their data. To continue, set "
                  "persistentVolumeReclaimPolicy: Retain on their PersistentVolumes, and then set pravegagen.io/accept=",

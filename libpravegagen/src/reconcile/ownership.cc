@@ -17,6 +17,11 @@ namespace pvg::reconcile {
 
 namespace {
 
+// cert-manager can be configured to delete the Secret of a Certificate with it, so a generated CA outlives its custom resource too.
+bool gets_owner(const ComparedObject& rendered) {
+  return !rendered.namespace_.empty() && !is_data(rendered) && rendered.node->role != Role::ca;
+}
+
 bool has_upstream_marks(const Value& resource) {
   return has_finalizer(resource, kOperatorFinalizer) || (!at(resource, {"status", "conditions"}).empty() && !has_our_status(resource));
 }
@@ -113,7 +118,7 @@ std::string set_owners(std::vector<ComparedObject>& rendered, const std::vector<
       conflict = concat({object.kind, "/", object.name, " is used by namespace ", namespace_of_user(same->tree)});
     }
     if (object.namespace_.empty()) confine_to_namespace(object, rendered);
-    if (object.namespace_.empty() || is_data(object)) continue;
+    if (!gets_owner(object)) continue;
     const Value current = same == nullptr ? Value() : same->tree;
     const Value& controller = ObjectView(current).controller();
     Value::List owners = ObjectView(current).owners();
@@ -170,7 +175,7 @@ void keep_owned(std::vector<ComparedObject>& rendered, const std::vector<Compare
   std::erase_if(rendered, [&](const ComparedObject& object) {
     const ComparedObject* same = index.find(object);
     if (same == nullptr) return false;
-    const bool has_owner = !object.namespace_.empty() && !is_data(object);
+    const bool has_owner = gets_owner(object);
     const bool is_foreign = has_owner ? !is_owned_by_origin(object, *same) : serves_other_namespace(object, *same);
     if (is_foreign && (is_workload(object) || !has_owner)) strangers.push_back(object.node->origin);
     return is_foreign;

@@ -33,6 +33,9 @@ enum class App : std::uint8_t { pravega, bookkeeper, zookeeper };
 // For objects that belong to no component's pods: the logging ConfigMap, the claim of the long-term storage.
 [[nodiscard]] TextMap instance_labels(App app, std::string_view component, std::string_view cluster, const Platform& platform);
 
+// Adds a CA for each custom resource that has a Certificate, unless the input references an issuer.
+void resolve_cas(const Platform& platform, Model& model);
+
 // What all pods have: no service links, no token, the account, pull secrets, security contexts, the user's pass-through.
 void harden_pod(const Platform& platform, std::string_view account, bool user_account, WorkloadModel& workload);
 

@@ -2,7 +2,9 @@
 // which clients find it.
 #include <algorithm>
 
+#include "program/metadata.h"
 #include "resolve/certificate_restart.h"
+#include "resolve/hardened.h"
 #include "resolve/hardened_pravega.h"
 #include "resolve/pod_parts.h"
 #include "resources/object_names.h"
@@ -62,7 +64,7 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
   const std::string& secret = value_or_empty(value_or_empty(value_or_empty(resource.spec.tls).static_tls).controller_secret);
   if (secret.empty()) return;
   restart_controllers_on_renewal(resource, model);
-  if (platform.issuer.empty()) return;
+  if (!platform.uses_cert_manager) return;
   CertificateModel made = certificate_for(platform, secret);
   add_service_names(model.service_name, resource.namespace_, platform, made.dns_names);
   made.dns_names.emplace_back("localhost");  // under which a controller comes to itself, to write watermarks
@@ -75,7 +77,7 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
 
 void resolve_certificate(const PravegaResource& resource, const Platform& platform, SegmentStoreModel& model) {
   const std::string& secret = value_or_empty(value_or_empty(value_or_empty(resource.spec.tls).static_tls).segment_store_secret);
-  if (platform.issuer.empty() || secret.empty()) return;
+  if (!platform.uses_cert_manager || secret.empty()) return;
   CertificateModel made = certificate_for(platform, secret);
   add_service_names(model.headless_service, resource.namespace_, platform, made.dns_names);
   add_service_names("*." + model.headless_service, resource.namespace_, platform, made.dns_names);
@@ -84,6 +86,26 @@ void resolve_certificate(const PravegaResource& resource, const Platform& platfo
     add_dns_name(name, made.dns_names);
   move_short_wildcards_last(made.dns_names);
   model.workload.certificate = std::move(made);
+}
+
+// A server trusts another component through that component's Secret, so custom resources need not share a CA. Each CA therefore has one
+// owner and one namespace, and does not depend on the other resources of the input.
+void resolve_cas(const Platform& platform, Model& model) {
+  if (!platform.issuer.empty()) return;
+  for_each_workload(model, [&](Component component, WorkloadModel& workload) {
+    if (!workload.certificate) return;
+    const std::string kind(workload.origin->root.text_at("kind"));
+    const std::string cluster(metadata_text(workload.origin->root, "name"));
+    const std::string& name = workload.certificate->issuer = names::generated_ca(kind, cluster);
+    if (!model.cas.empty() && model.cas.back().origin == workload.origin) return;
+    const bool is_shared = component == Component::segment_store || component == Component::controller;
+    const TextMap labels = is_shared ? instance_labels(App::pravega, "", cluster, platform) : workload.labels.object;
+    model.cas.push_back({is_shared ? Component::pravega : component,
+                         workload.origin,
+                         {name, workload.namespace_, {}, labels, prune_guard_annotations()},
+                         kind,
+                         cluster});
+  });
 }
 
 }  // namespace pvg::hardened

@@ -36,14 +36,14 @@ bool authenticates(const PravegaClusterSpec& spec) { return value_or_empty(value
 
 // What the trust store is called in the Secret of a certificate.
 SecretFile authority(const Platform& platform) {
-  return {platform.issuer.empty() ? std::string(kAuthority) : "ca.crt", std::string(kAuthority)};
+  return {platform.uses_cert_manager ? "ca.crt" : std::string(kAuthority), std::string(kAuthority)};
 }
 
 // A server's own certificate. A Secret of the user's holds the files as the image wants them; cert-manager's has names of its own,
 // and the password is elsewhere.
 SecretMount certificate_mount(const Platform& platform, const std::string& secret, const std::string& server) {
   SecretMount mount{"tls-secret", secret, std::string(kTlsPath)};
-  if (platform.issuer.empty()) return mount;
+  if (!platform.uses_cert_manager) return mount;
   mount.files = {{"tls.crt", server + ".pem"}, {"tls.key", server + ".key.pem"}, authority(platform), {"keystore.jks", server + ".jks"}};
   mount.second_secret = platform.key_store_secret;
   mount.second_files = {{platform.key_store_key, "password"}};

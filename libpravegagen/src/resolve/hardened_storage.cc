@@ -15,23 +15,11 @@ constexpr std::string_view kStorageComponent = "long-term-storage";
 constexpr std::string_view kMountPath = "/mnt/tier2";
 constexpr std::string_view kDefaultSize = "50Gi";
 
-// It holds the data: every tool that prunes is told to leave it alone, whichever applies it.
-const TextMap& guards() {
-  static const TextMap kGuards = [] {
-    TextMap out;
-    for (const PruneGuard& guard : kPruneGuards) {
-      if (!guard.annotation.empty()) out.emplace(guard.annotation, guard.value);
-    }
-    return out;
-  }();
-  return kGuards;
-}
-
 StorageClaimModel claim(const PravegaResource& resource, Value spec, const Platform& platform) {
   StorageClaimModel model;
   model.name = names::storage_claim(resource.name);
   model.labels = instance_labels(App::pravega, kStorageComponent, resource.name, platform);
-  model.annotations = guards();
+  model.annotations = prune_guard_annotations();
   model.spec = std::move(spec);
   return model;
 }

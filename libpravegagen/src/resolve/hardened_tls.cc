@@ -43,7 +43,7 @@ struct Stores {
 template <typename Tls>
 Stores stores_of(const Tls& tls, const Platform& platform) {
   const std::string& secret = value_or_empty(tls.secret_name);
-  if (!platform.issuer.empty()) {
+  if (platform.uses_cert_manager) {
     return {secret, std::string(kKeyStore), std::string(kTrustStore), platform.key_store_secret, platform.key_store_key};
   }
   return {secret, value_or_empty(tls.key_store_key), value_or_empty(tls.trust_store_key), secret, value_or_empty(tls.password_key)};
@@ -168,7 +168,7 @@ void resolve_tls(const ZookeeperResource& resource, const Platform& platform, Zo
     model.config.data.set("ready.sh", scripts::zookeeper_ready());
     model.workload.readiness.command = {"bash", "/conf/ready.sh"};
   }
-  if (platform.issuer.empty()) return;
+  if (!platform.uses_cert_manager) return;
   model.workload.certificate =
       certificate(platform, stores.secret, resource.namespace_, {model.client.name, model.headless.name, "*." + model.headless.name});
   model.workload.certificate->client_too = true;
@@ -189,7 +189,7 @@ void resolve_tls(const BookkeeperResource& resource, const BookkeeperLinks& link
     // A renewed certificate is taken up without a restart.
     settings.emplace("BK_tlsCertFilesRefreshDurationSeconds", "300");
     if (is_apache_bookkeeper(resource.spec)) add_bookie_stores(settings);
-    if (!platform.issuer.empty()) {
+    if (platform.uses_cert_manager) {
       model.workload.certificate =
           certificate(platform, stores.secret, resource.namespace_, {model.headless_service, "*." + model.headless_service});
     }

@@ -90,6 +90,7 @@ Model resolve_hardened(const Selection& selected, const Program& program, const 
   }
   list_disposable_volumes(model);
   hardened::size_init_containers(model);
+  hardened::resolve_cas(platform, model);
   return model;
 }
 

@@ -73,6 +73,10 @@ std::string segment_store_cluster_role(std::string_view namespace_, std::string_
 std::string inline_secrets(std::string_view cluster) { return joined(cluster, "pravega-secrets"); }
 std::string logging_config(std::string_view cluster) { return joined(cluster, "pravega-logging"); }
 std::string agent_config(std::string_view cluster) { return joined(cluster, "pravega-agent"); }
+std::string generated_ca(std::string_view kind, std::string_view cluster) {
+  if (kind == "ZookeeperCluster") return joined(cluster, "zookeeper-generated-ca");
+  return joined(cluster, kind == "BookkeeperCluster" ? "bookie-generated-ca" : "pravega-generated-ca");
+}
 std::string storage_claim(std::string_view cluster) { return joined(cluster, "tier2"); }
 
 std::string storage_volume(std::string_view namespace_, std::string_view cluster) {

@@ -65,6 +65,9 @@ inline constexpr std::string_view kAdminPod = "admin";               // The pod 
 [[nodiscard]] std::string inline_secrets(std::string_view cluster);
 [[nodiscard]] std::string logging_config(std::string_view cluster);
 [[nodiscard]] std::string agent_config(std::string_view cluster);
+// `kind` is the kind of the custom resource. Never change this name, because a CA under another name has another key.
+[[nodiscard]] std::string generated_ca(std::string_view kind, std::string_view cluster);
+inline constexpr std::string_view kSelfSignedSuffix = "-self-signed";
 [[nodiscard]] std::string storage_claim(std::string_view cluster);
 // The finalizer of that PVC. Kubernetes shows only this name to a user who waits for a deletion.
 inline constexpr std::string_view kStorageFinalizer = "pravegagen.io/only-teardown-deletes-stream-data";

@@ -178,7 +178,8 @@ template <>
 const Table& table_of<CertManagerConfig>() {
   static constexpr Field kFields[] = {
       field<&CertManagerConfig::issuer_ref>(
-          "issuerRef", {.doc = "The cert-manager Issuer or ClusterIssuer that signs the TLS certificates.", .required = true}),
+          "issuerRef", {.doc = "The cert-manager Issuer or ClusterIssuer that signs the TLS certificates. By default, each custom resource "
+                               "with TLS gets a generated CA that keeps its key and is valid for 20 years."}),
       field<&CertManagerConfig::key_store_password>("keyStorePassword",
                                                     {.doc = "Secret and key that contain the key store password. cert-manager uses this "
                                                             "password for the JKS key stores and trust stores that it creates.",

@@ -89,7 +89,7 @@ $store_java$pravega_metrics    options:
       # A ledger is spread across ensemble.size bookies. Each entry is written to write.quorum.size of them,
       # and the write is acknowledged when ack.quorum.size bookies have stored it. With a smaller ack quorum,
       # the entries for one slow bookie can exhaust the memory of the segment stores.
-      bookkeeper.ensemble.size: "$copies"
+$copies_note      bookkeeper.ensemble.size: "$copies"
       bookkeeper.write.quorum.size: "$copies"
       bookkeeper.ack.quorum.size: "$copies"
     # Long-term storage contains the stream data. Pravega does not migrate the data if you change this location later.
@@ -134,23 +134,23 @@ constexpr std::string_view kStarterAmd64 =
 
 constexpr std::string_view kStarterWithoutLogin =
     R"(  # Each client that the NetworkPolicies admit can read and delete all streams. The production file declares users and enables TLS.
-  # To use your own password file and certificates instead, see the manual's page "Authentication and TLS", and uncomment these lines.
+  # To use your own password file and certificates instead, see the manual's pages on authentication and TLS, and uncomment these lines.
   # authentication: {enabled: true, passwordAuthSecret: users, controllerTokenSecret: servers, segmentStoreTokenSecret: servers}
   # tls: {static: {controllerSecret: controller-tls, segmentStoreSecret: segment-store-tls}}
 )";
 
 constexpr std::string_view kStarterIssuer =
-    R"($default_namespace  certManager:   # FILL IN: a cert-manager issuer with a private CA, and its kind.
-    issuerRef: {name: $prefix_name-ca, kind: Issuer}
+    R"($default_namespace  certManager:   # Requires cert-manager. Clients trust the key ca.crt of the Secret $prefix_name-controller-tls.
+    # issuerRef: {name: my-ca, kind: ClusterIssuer}   # Your own private CA. By default, a CA is generated.
     keyStorePassword: {secretName: $prefix_name-servers, key: keyStorePassword}
 )";
 
 constexpr std::string_view kStarterSecurity =
-    R"yaml(  # Create these two Secrets in the namespace of the cluster. cert-manager creates the TLS Secrets.
-  #   kubectl create secret generic $prefix_name-servers --from-literal=password="$(openssl rand -hex 16)" \
+    R"yaml(  # Create these two Secrets. cert-manager creates the TLS Secrets.
+  #   kubectl create secret generic $prefix_name-servers$in_namespace --from-literal=password="$(openssl rand -hex 16)" \
   #     --from-literal=keyStorePassword="$(openssl rand -hex 16)" \
   #     --from-literal=delegationToken.signingKey.basis="$(openssl rand -hex 32)"
-  #   kubectl create secret generic $prefix_name-orders --from-literal=password="$(openssl rand -hex 16)"
+  #   kubectl create secret generic $prefix_name-orders$in_namespace --from-literal=password="$(openssl rand -hex 16)"
   tls: {static: {controllerSecret: $prefix_name-controller-tls, segmentStoreSecret: $prefix_name-segment-store-tls}}
   authentication:
     enabled: true
@@ -214,6 +214,7 @@ constexpr SizeRow kSizeRows[] = {
       "  assert: {survives: {nodes: 1, writes: true}}   # Rendering fails if the deployment cannot tolerate this failure.\n"}},
     {"architecture", {"", kStarterAmd64, kStarterAmd64}},  // A laptop can emulate amd64.
     {"racks", {"", "", ""}},
+    {"copies_note", {"", "", ""}},
     {"policies", {"", kStarterPolicies, kStarterPolicies}},
     {"pravega_clients", {"", kStarterPravegaClients, kStarterPravegaClients}},
     {"zookeeper_clients", {"", kStarterZookeeperClients, kStarterZookeeperClients}},
@@ -234,7 +235,7 @@ $long_term_protection)"},
         nfs: {server: nfs.example.com, path: /exports/pravega, size: $long_term}   # FILL IN: an NFS export that UID 1000 can write to.
 )"},
     Storage{"s3", R"(      # FILL IN: an existing bucket, its region, and a Secret with access keys for the bucket. To create the Secret:
-      #   kubectl create secret generic s3 --from-literal=ACCESS_KEY_ID=… --from-literal=SECRET_KEY=…
+      #   kubectl create secret generic s3$in_namespace --from-literal=ACCESS_KEY_ID=… --from-literal=SECRET_KEY=…
       # For an S3-compatible service other than Amazon S3, also set endpoint, for example to https://objects.example.com.
       $prefix_note
       s3: {bucket: example-streams, prefix: $prefix, region: $region, credentialsSecret: s3}
@@ -243,14 +244,14 @@ $long_term_protection)"},
         "azure",
         R"(      # FILL IN: an existing container, the endpoint of its storage account, and a Secret with the account's connection string.
       # To create the Secret:
-      #   kubectl create secret generic azure --from-literal=CONNECTION_STRING=…
+      #   kubectl create secret generic azure$in_namespace --from-literal=CONNECTION_STRING=…
       $prefix_note
       azure: {container: streams, prefix: $prefix, endpoint: "https://example.blob.core.windows.net", credentialsSecret: azure}
 )"},
     Storage{
         "gcp",
         R"(      # FILL IN: an existing bucket, and a Secret with the values from a Google service account key file. To create the Secret:
-      #   kubectl create secret generic gcp --from-literal=ACCOUNT_TYPE=service_account --from-literal=PROJECT_ID=… \
+      #   kubectl create secret generic gcp$in_namespace --from-literal=ACCOUNT_TYPE=service_account --from-literal=PROJECT_ID=… \
       #     --from-literal=PRIVATE_KEY_ID=… --from-literal=PRIVATE_KEY=… --from-literal=CLIENT_EMAIL=… --from-literal=CLIENT_ID=…
       $prefix_note
       gcp: {bucket: example-streams, prefix: $prefix, credentialsSecret: gcp}
@@ -297,6 +298,7 @@ Words words_of(std::size_t size, std::string_view storage) {
   words.set("failure", "node");
   words.set("sharing", " Different components share nodes.");
   words.set("zookeeper_role", "ZooKeeper stores the metadata of BookKeeper and Pravega.");
+  words.set("in_namespace", "");
   const bool is_complete = words.filled(storage).find("FILL IN") == std::string::npos;
   words.set("marks",
             is_complete ? "# This file requires a default StorageClass." : "# Complete the settings marked FILL IN before you deploy.");
@@ -309,7 +311,11 @@ Words words_of(std::size_t size, std::string_view storage) {
   return words;
 }
 
-// Two copies, each in a zone of its own: with three a lost zone could take two of them.
+constexpr std::string_view kStarterTwoCopies =
+    "      # With three zones, each entry has two copies instead of three, so losing the volumes of two bookies can lose data.\n"
+    "      # With three copies, writes might not resume while a zone is down. That needs a fourth zone.\n";
+
+// The recovery of a ledger replaces a lost bookie with one from its own zone, or from a zone that the ledger does not use.
 void spread(const std::vector<std::string_view>& zones, std::size_t bookies_in_each, Words& words) {
   std::string list;
   for (const std::string_view zone : zones) list.append(list.empty() ? "[\"" : ", \"").append(zone).append("\"");
@@ -324,7 +330,10 @@ void spread(const std::vector<std::string_view>& zones, std::size_t bookies_in_e
   // The name of an AWS zone is that of its region and one letter.
   const std::string_view region = zones.front().substr(0, zones.front().size() - 1);
   if (std::ranges::count(region, '-') >= 2 && region.back() >= '1' && region.back() <= '9') words.set("region", yaml_string(region));
-  words.set("copies", "2");
+  if (zones.size() == 3 && words.filled("$copies") == "3") {
+    words.set("copies", "2");
+    words.set("copies_note", kStarterTwoCopies);
+  }
   words.set("failure", "zone");
 }
 
@@ -370,8 +379,11 @@ void set_starter_names(const StarterChoice& choice, Words& words) {
   const std::string name(choice.name.empty() ? "pravega" : choice.name);
   words.set("prefix_name", name);
   constexpr std::string_view kDefaultNamespace =
-      "  namespace: default   # The certificates contain the namespace. Change it here, or pass --namespace.\n";
+      "  namespace: default   # The certificates contain the namespace. Change it here and in the commands below.\n";
   words.set("default_namespace", choice.namespace_.empty() ? kDefaultNamespace : "");
+  // The commands must not depend on kubectl's current namespace if the manifests do not.
+  const std::string_view fixed = choice.namespace_.empty() && choice.size == kSizes.back() ? "default" : choice.namespace_;
+  words.set("in_namespace", fixed.empty() ? "" : " -n " + std::string(fixed));
   words.set("prefix", (choice.namespace_.empty() ? name : std::string(choice.namespace_) + "." + name) + "/");
   for (const std::string part : {"zookeeper", "bookkeeper", "pravega"}) {
     const bool is_main = part == "pravega" || part == choice.only;

@@ -11,7 +11,7 @@ namespace pvg {
 // Returns a script for sh that runs in the container of any server.
 [[nodiscard]] std::string_view certificate_query();
 
-// Judges the certificate that expires first in the output of that script.
+// Judges the certificate that expires first in the output of that script, and then the trusted CA.
 [[nodiscard]] std::optional<Trouble> certificate_trouble(std::string_view output);
 
 }  // namespace pvg

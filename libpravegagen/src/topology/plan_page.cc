@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "compare/difference_text.h"
+#include "operations/acceptance.h"
 #include "printers/bash.h"
 #include "text/formatting.h"
 #include "text/source_lines.h"
@@ -188,7 +189,7 @@ std::string blocker_rows(const std::vector<Blocker>& blockers, SourceLines& line
     row += problem_markup(problem, blocker.path, lines);
     if (blocker.risk == Risk::data_loss) {
       row += tagged(
-          "p", "If you have already migrated the data, or accept losing it, pass " + tagged("code", "--accept " + escaped(blocker.name())));
+          "p", "If " + std::string(accept_condition(blocker.code)) + ", pass " + tagged("code", "--accept " + escaped(blocker.name())));
     }
     out += tagged("li class=\"" + risk_class(blocker.risk) + "\"", row) + "\n";
   }

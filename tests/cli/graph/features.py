@@ -38,6 +38,7 @@ FEATURES = {
                                                             {"name": "orders", "passwordSecret": "my-team", "write": ["orders"]}]}},
     "zookeeper-tls": ZOOKEEPER_TLS,
     "cert-manager": {**TLS, **ZOOKEEPER_TLS, "config spec certManager": {"issuerRef": {"name": "ca"}, "keyStorePassword": {"secretName": "my-pw"}}},
+    "generated-ca": {**TLS, **ZOOKEEPER_TLS, "config spec certManager": {"keyStorePassword": {"secretName": "my-pw"}}},
     "plugins": {**USERS, f"{PRAVEGA} plugins": {"images": ["example/plugin:1"], "segmentStores": True}},
     "accounts": {"zk spec pod serviceAccountName": "my-account", "zk spec pod createServiceAccount": False, "bk spec serviceAccountName": "my-account",
                  f"{PRAVEGA} controllerServiceAccountName": "my-account", f"{PRAVEGA} segmentStoreServiceAccountName": "my-account"},

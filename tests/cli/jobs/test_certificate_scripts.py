@@ -67,6 +67,30 @@ def test_controller_turn(ready: str, restarts: bool) -> None:
     assert subprocess.run(["sh", "-c", script], check=False).returncode == (0 if restarts else 1)
 
 
+def status_reasons(pravegagen: pathlib.Path, tmp_path: pathlib.Path, component: str, options: str) -> list[str]:
+    """kubectl runs only the query for certificates, in the container of one component."""
+    name = "pv-pravega-controller-1" if component == "controller" else "pv-pravega-segment-store-0"
+    labels = {"pravega_cluster": "pv", "app": "pravega-cluster", "component": f"pravega-{component}"}
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "streams", "labels": labels},
+           "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+    volume = {"name": "tls", "secret": {"secretName": "tls", "items": [{"key": "tls.crt", "path": "server.pem"}]}}
+    template = {"metadata": {"labels": labels}, "spec": {"volumes": [volume], "containers": [{"volumeMounts": [{"name": "tls"}]}]}}
+    workload = {"apiVersion": "apps/v1", "kind": "Deployment" if component == "controller" else "StatefulSet",
+                "metadata": {"name": name[:-2], "namespace": "streams"}, "spec": {"replicas": 1, "template": template}}
+    (tmp_path / "objects.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [workload, pod]}))
+    (tmp_path / "kubectl").write_text(f"""#!/bin/bash
+        case " $* " in
+        *" -c pravega-{component} "*validity*) sh -c "${{@: -1}}" ;;
+        *" get sts,"*) cat objects.json ;;
+        *"issuers.cert-manager.io "*) cat issuers.json ;;
+        esac""")
+    (tmp_path / "kubectl").chmod(0o755)
+    done = subprocess.run([pravegagen, "status", "-o", "json"], cwd=tmp_path, capture_output=True, text=True, check=False,
+                          env={"PATH": f"{tmp_path}:{os.environ['PATH']}", "JAVA_OPTS": options})
+    (cluster,) = json.loads(done.stdout)["clusters"]
+    return [one["reason"] for one in cluster["findings"] if one["reason"].startswith(("Certificate", "CA"))]
+
+
 @pytest.mark.parametrize(("age", "remaining", "expected"), [
     (300 * DAY, 65 * DAY, []),
     (336 * DAY, 29 * DAY, ["CertificateExpiring"]),
@@ -77,23 +101,48 @@ def test_controller_turn(ready: str, restarts: bool) -> None:
 ])
 @pytest.mark.parametrize("component", ["controller", "segmentstore"])
 def test_status(pravegagen: pathlib.Path, tmp_path: pathlib.Path, component: str, age: int, remaining: int, expected: list[str]) -> None:
-    """kubectl runs only the query for certificates, in the container of one component."""
-    name = "pv-pravega-controller-1" if component == "controller" else "pv-pravega-segment-store-0"
-    labels = {"pravega_cluster": "pv", "app": "pravega-cluster", "component": f"pravega-{component}"}
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "streams", "labels": labels},
-           "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
-    workload = {"apiVersion": "apps/v1", "kind": "Deployment" if component == "controller" else "StatefulSet",
-                "metadata": {"name": name[:-2], "namespace": "streams"}, "spec": {"replicas": 1, "template": {"metadata": {"labels": labels}}}}
-    (tmp_path / "objects.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [workload, pod]}))
-    (tmp_path / "kubectl").write_text(f"""#!/bin/bash
-        case " $* " in
-        *" -c pravega-{component} "*validity*) sh -c "${{@: -1}}" ;;
-        *" get sts,"*) cat objects.json ;;
-        esac""")
-    (tmp_path / "kubectl").chmod(0o755)
     prefix = "controller" if component == "controller" else "pravegaservice"
     options = f"-Xmx1g -D{prefix}.security.tls.server.certificate.location={create_certificate(tmp_path, age, remaining)}"
-    done = subprocess.run([pravegagen, "status", "-o", "json"], cwd=tmp_path, capture_output=True, text=True, check=False,
-                          env={"PATH": f"{tmp_path}:{os.environ['PATH']}", "JAVA_OPTS": options})
-    (cluster,) = json.loads(done.stdout)["clusters"]
-    assert [one["reason"] for one in cluster["findings"] if one["reason"].startswith("Certificate")] == expected
+    assert status_reasons(pravegagen, tmp_path, component, options) == expected
+
+
+@pytest.mark.parametrize(("days", "expected"), [([(365, 3000)], []), ([(3400, 200)], ["CAExpiring"]), ([(365, -1)], ["CAExpiring"]),
+                                                ([(365, -1), (1, 3000)], [])])
+def test_status_of_trusted_cas(pravegagen: pathlib.Path, tmp_path: pathlib.Path, days: list[tuple[int, int]], expected: list[str]) -> None:
+    bundle = ""
+    for age, remaining in days:
+        (tmp_path / str(remaining)).mkdir()
+        bundle += create_certificate(tmp_path / str(remaining), age * DAY, remaining * DAY).with_name("crt").read_text()
+    (tmp_path / "ca-cert").write_text(bundle)
+    assert status_reasons(pravegagen, tmp_path, "controller", "-Dcontroller.security.tls.trustStore.location=ca-cert") == expected
+
+
+def certificate(name: str, issuer: str, namespace: str = "streams", kind: str = "Issuer", policy: str = "", year: int = 2040) -> dict[str, object]:
+    spec = {"secretName": name, "isCA": name != "tls", "issuerRef": {"name": issuer, "kind": kind}, "privateKey": {"rotationPolicy": policy or None}}
+    return {"apiVersion": "cert-manager.io/v1", "kind": "Certificate", "metadata": {"name": name, "namespace": namespace}, "spec": spec,
+            "status": {"notBefore": "2030-01-01T00:00:00Z", "notAfter": f"{year}-04-01T00:00:00Z"}}
+
+
+def issuer(name: str, namespace: str = "streams") -> dict[str, object]:
+    return {"apiVersion": "cert-manager.io/v1", "kind": "Issuer" if namespace else "ClusterIssuer", "metadata": {"name": name, "namespace": namespace},
+            "spec": {"selfSigned": {}} if name == "self" else {"ca": {"secretName": name}}}
+
+
+CHAINS = {
+    "default policy": ([certificate("tls", "ca"), certificate("ca", "self")], ["CAKeyRotation"]),
+    "kept key": ([certificate("tls", "ca"), certificate("ca", "self", policy="Never")], []),
+    "default duration": ([certificate("tls", "ca"), certificate("ca", "self", policy="Never", year=2030)], ["CAExpiring"]),
+    "self-signed servers": ([certificate("tls", "self")], ["CAKeyRotation"]),
+    "intermediate CA": ([certificate("tls", "ca"), certificate("ca", "root"), certificate("root", "self", policy="Never")], []),
+    "ClusterIssuer": ([certificate("tls", "ca", kind="ClusterIssuer"), issuer("ca", ""), issuer("self", "cert-manager"),
+                       certificate("ca", "self", "cert-manager", policy="Always")], ["CAKeyRotation"]),
+    "CA in a plain Secret": ([certificate("tls", "ca"), certificate("root", "self")], []),
+    "cycle": ([certificate("tls", "ca"), certificate("ca", "ca")], []),
+}
+
+
+@pytest.mark.parametrize("chain", CHAINS)
+def test_status_of_own_issuer(pravegagen: pathlib.Path, tmp_path: pathlib.Path, chain: str) -> None:
+    objects, expected = CHAINS[chain]
+    (tmp_path / "issuers.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [*objects, *map(issuer, ("self", "ca", "root"))]}))
+    assert status_reasons(pravegagen, tmp_path, "controller", "") == expected

@@ -108,9 +108,8 @@ def evaluate(pravegagen, expression):
 def test_init_equals_the_command(pravegagen, size, zones):
     wanted = list(yaml.safe_load_all(run([pravegagen, "init", f"--size={size}", *([f"--zones={zones}"] if zones else [])]).stdout))
     del wanted[-1]["spec"]["pravega"]["longtermStorage"]
-    # The function has the sizes, and refers to no issuer or Secret.
-    for document, fields in ((wanted[0], ("namespace", "certManager")), (wanted[-1], ("tls", "authentication", "scopes"))):
-        document["spec"] = {key: value for key, value in document["spec"].items() if key not in fields}
+    if size == "production":  # The function has no default namespace and no example team.
+        del wanted[0]["spec"]["namespace"], wanted[-1]["spec"]["scopes"], wanted[-1]["spec"]["authentication"]["users"][1:]
     actual, _ = evaluate(pravegagen, f"""local s = p.init('{size}', {zones.split(",") if zones else []});
         [p.config.new('pravegagen') + s.config, p.zookeeper.new('zookeeper') + s.zookeeper, p.bookkeeper.new('bookkeeper') + s.bookkeeper,
          p.cluster.new('pravega') + s.cluster]""")

@@ -1,6 +1,7 @@
 """Certificates are renewed, and their CA is replaced."""
 from __future__ import annotations
 
+import base64
 import contextlib
 import pathlib
 import re
@@ -19,6 +20,7 @@ from harness.manual import block
 from harness.outcomes import Failed, report, require, timed, wait_until
 from harness.runner import Setup, on
 from harness.settings import BK, CERT_MANAGER, CONFIG, PRAVEGA_ZOOKEEPER, PV, TLS, ZK, ZOOKEEPER_IMAGES, Settings
+from test_teams import SMALLEST
 
 SECURED: Settings = {**TLS, f"{ZK}.replicas": 3, f"{BK}.replicas": 2}
 SESSION_SECONDS = 10
@@ -174,3 +176,62 @@ def test_new_issuer(site: Deployment) -> None:
         output = site.types(f"{site.command('apply --yes --timeout=12m')} 2>&1\npravegagen status --wait=5m\n")
     require("[disruptive" in output, f"the plan does not announce the outage:\n{output}")
     site.serves(100)
+
+
+def secret_value(site: Deployment, name: str, key: str) -> bytes:
+    return base64.b64decode(site.get("secret", name)["data"][key])
+
+
+def renew_everything(site: Deployment, ca: str) -> None:
+    """Renews the CA, and then the servers' certificates. OpenSSL checks them against the clients' copy of the CA, as Java does not check dates."""
+    cert_manager.renew(site, ca)
+    servers = {"pravega-controller": "pravega-controller-tls", "pravega-segmentstore": "pravega-segment-store-tls"}
+    serials = {container: cert_manager.renew(site, name) for container, name in servers.items()}
+
+    def outdated_pods() -> str:
+        return " ".join(pod["metadata"]["name"] for container, serial in serials.items() for pod in pods_of(container, site.pods())
+                        if presented_serial(site, pod["status"]["podIP"], TLS_SERVERS[container][1]) != serial)
+
+    wait_until("the renewed certificates are in use", 600, outdated_pods)
+    site.forget_restarts()  # The controller restarts to load its certificate.
+    site.wait()
+    for name in servers.values():
+        require(secret_value(site, name, "ca.crt") != (site.folder / "ca.crt").read_bytes(), f"{name} still has the first certificate of the CA")
+        (site.folder / "server.crt").write_bytes(secret_value(site, name, "tls.crt"))
+        site.types("openssl verify -x509_strict -CAfile ca.crt server.crt\n")
+
+
+@on(SIDE_BY_SIDE)
+def test_generated_ca(site: Deployment) -> None:
+    """The production file needs only cert-manager and the Secrets of its comments. A client's CA outlasts two renewals and a teardown."""
+    ca = "pravega-pravega-generated-ca"
+    site.settings = {**SMALLEST, f"{PV}.pravega.controllerReplicas": 1}
+    site.types(f"pravegagen init --size=production --namespace={site.namespace} >cluster.yaml\n")
+    commands = "\n".join(re.findall(r"(?m)^  #   (kubectl create secret .*|  --from.*)$", (site.folder / "cluster.yaml").read_text()))
+    site.types(f"kubectl config set-context --current --namespace=kube-public\n{commands}\n"
+               f"kubectl config set-context --current --namespace={site.namespace}\n")
+    with timed("the production file serves a client"):
+        site.apply_manifests()
+        site.await_installation()
+        (site.folder / "ca.crt").write_bytes(secret_value(site, "pravega-controller-tls", "ca.crt"))
+        site.apply(secret("clients", {"ca.crt": (site.folder / "ca.crt").read_bytes()}))
+        site.trusts = "clients"
+        site.variables = {"CLIENT_USER": "servers", "CLIENT_PASSWORD": secret_value(site, "pravega-servers", "password").decode()}
+        site.serves(100)
+    for count in ("once", "twice"):
+        with timed(f"every Certificate is renewed {count}, and the client connects with its first copy of the CA"):
+            renew_everything(site, ca)
+            site.serves(100)
+    output = site.run("status --wait=2m")
+    require("CAKeyRotation" not in output and "CAExpiring" not in output, f"status warns about the generated CA:\n{output}")
+    site.expect_failure(f"apply --yes --set={CONFIG}.certManager.issuerRef.name=other", 1, "--accept PVG1939=PravegaCluster/pravega")
+    site.kubectl("patch", "certificate", ca, "--type=merge", "-p", '{"spec": {"privateKey": {"rotationPolicy": "Always"}}}')
+    site.status_shows("CAKeyRotation", f"Certificate {site.namespace}/{ca}")
+    with timed("a new installation, in which ZooKeeper has its own CA, keeps the CA of the client"):
+        site.run("teardown --apply --yes")
+        site.has_none("issuers")
+        site.kubectl("delete", "secret", "pravega-controller-tls", "pravega-segment-store-tls")
+        site.settings[f"{ZK}.tls.secretName"] = "zookeeper-tls"
+        site.run("apply --yes --timeout=12m")
+        site.serves(100)
+    site.matches_input()

@@ -62,7 +62,7 @@ class Teams:
         site.settings = dict(settings)
         site.types("pravegagen init --size=production >cluster.yaml\n")
         self.secret_commands = "\n".join(re.findall(r"(?m)^  #   (kubectl create secret .*|  --from.*)$", (site.folder / "cluster.yaml").read_text()))
-        cert_manager.create_issuer(site, "pravega-ca")
+        site.trusts = "pravega-controller-tls"
 
     def create_secrets(self) -> None:
         self.site.types(self.secret_commands + "\n")
@@ -145,7 +145,7 @@ def start_cert_manager(site: Deployment) -> None:
 
 @on(Setup(4, prepare=start_cert_manager, policies=True, memory_gib=17))
 def test_production_file(site: Deployment) -> None:
-    """The file needs only the Secrets of its comments and an issuer. `status` names a missing Secret and a disabled user."""
+    """The file needs only the Secrets of its comments. `status` names a missing Secret and a disabled user."""
     def commit() -> None:
         site.apply_manifests()
         site.types(f"kubectl rollout status deployment/{CONTROLLER} --timeout=5m\n{site.command('status --wait=5m')}\n")

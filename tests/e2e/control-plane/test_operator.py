@@ -15,7 +15,8 @@ from suite import plane as planes
 OPERATOR = planes.HERE.parents[2] / "operator"
 NAME = "pravegagen-operator"
 # The files of the gallery require these kinds, StorageClasses and zones.
-FOREIGN_KINDS = ("PodMonitor.monitoring.coreos.com", "PrometheusRule.monitoring.coreos.com", "Certificate.cert-manager.io")
+FOREIGN_KINDS = ("PodMonitor.monitoring.coreos.com", "PrometheusRule.monitoring.coreos.com", "Certificate.cert-manager.io",
+                 "Issuer.cert-manager.io")
 STORAGE_CLASSES = ("gp3", "shared", "fast", "large", "premium-rwo", "local-disks")
 ZONES = ("eu-1a", "eu-1b", "eu-1c", "europe-west3-a", "europe-west3-b", "europe-west3-c")
 

@@ -30,7 +30,8 @@ def create_issuer(site: Deployment, issuer: str = "ca") -> None:
         return {"apiVersion": "cert-manager.io/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
 
     site.apply(resource("Issuer", "root", {"selfSigned": {}}),
-                resource("Certificate", issuer, {"isCA": True, "commonName": issuer, "secretName": issuer, "duration": "8760h", "issuerRef": {"name": "root"}}))
+                resource("Certificate", issuer, {"isCA": True, "commonName": issuer, "secretName": issuer, "duration": "87600h", "issuerRef": {"name": "root"},
+                                                 "privateKey": {"rotationPolicy": "Never"}}))
     site.kubectl("wait", "--for=condition=Ready", f"certificate/{issuer}", "--timeout=2m")
     site.apply(resource("Issuer", issuer, {"ca": {"secretName": issuer}}), secret("key-stores", {"password": PASSWORD}),
                 secret("clients", {"ca.crt": certificate_in(site, issuer)}))
