@@ -228,7 +228,7 @@ def test_generated_ca(site: Deployment) -> None:
     site.kubectl("patch", "certificate", ca, "--type=merge", "-p", '{"spec": {"privateKey": {"rotationPolicy": "Always"}}}')
     site.status_shows("CAKeyRotation", f"Certificate {site.namespace}/{ca}")
     with timed("a new installation, in which ZooKeeper has its own CA, keeps the CA of the client"):
-        site.run("teardown --apply --yes")
+        site.run_script("teardown")
         site.has_none("issuers")
         site.kubectl("delete", "secret", "pravega-controller-tls", "pravega-segment-store-tls")
         site.settings[f"{ZK}.tls.secretName"] = "zookeeper-tls"
