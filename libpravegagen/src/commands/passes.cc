@@ -116,6 +116,7 @@ void follow_workloads(Run& run, bool has_overlays) {
   effective::bind_used_accounts(run.graph, run.servers());
   const NetworkPolicies policies = run.mode == Mode::hardened ? run.platform.network_policies : NetworkPolicies::none;
   if (policies == NetworkPolicies::none && !has_overlays) return;
+  if (has_overlays && policies != NetworkPolicies::complete) effective::omit_replaced_policies(run.graph);
   const PodIndex pods(run.graph);
   const std::vector<effective::Flow> flows = effective::flows_of(run.graph, pods, run.servers());
   if (policies != NetworkPolicies::none) effective::apply_default_clients(run.platform, run.servers(), run.graph);

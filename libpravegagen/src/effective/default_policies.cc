@@ -179,6 +179,16 @@ void omit_policies_of_shared_servers(const KnownConnections& known, const Platfo
   for (const BookkeeperResource& bookies : known.program.bookkeeper) {
     if (exposed.contains(bookies.document) || !users.has_writers(bookies.document)) shared.insert(bookies.document);
   }
+  for (Node& node : graph.nodes) {
+    const bool is_protected = platform.protects_servers() && node.component != Component::auto_recovery;
+    if (is_protected && is_generated_policy(node) && shared.contains(node.origin))
+      std::get<kube::OtherObject>(node.object).spec = inactive_policy_spec();
+  }
+  std::erase_if(graph.nodes,
+                [&](const Node& node) { return is_generated_policy(node) && shared.contains(node.origin) && !is_inactive_policy(node); });
+}
+
+void omit_replaced_policies(Graph& graph) {
   const auto name_of = [](const Node& node) {
     return concat({kube::metadata(node.object).namespace_, "/", kube::metadata(node.object).name});
   };
@@ -186,15 +196,7 @@ void omit_policies_of_shared_servers(const KnownConnections& known, const Platfo
   for (const Node& node : graph.nodes) {
     if (node.role == Role::network_policy && !is_generated_policy(node)) from_overlays.insert(name_of(node));
   }
-  for (Node& node : graph.nodes) {
-    const bool is_protected = platform.protects_servers() && node.component != Component::auto_recovery;
-    if (is_protected && is_generated_policy(node) && shared.contains(node.origin))
-      std::get<kube::OtherObject>(node.object).spec = inactive_policy_spec();
-  }
-  std::erase_if(graph.nodes, [&](const Node& node) {
-    if (!is_generated_policy(node)) return false;
-    return (shared.contains(node.origin) && !is_inactive_policy(node)) || from_overlays.contains(name_of(node));
-  });
+  std::erase_if(graph.nodes, [&](const Node& node) { return is_generated_policy(node) && from_overlays.contains(name_of(node)); });
 }
 
 void admit_scrapers(const Platform& platform, RenderedServers& servers, Graph& graph) {

@@ -9,6 +9,7 @@
 #include "compare/fixed_fields.h"
 #include "compare/object_shapes.h"
 #include "compare/workload_change.h"
+#include "effective/policies.h"
 #include "health/server_settings.h"
 #include "live/views.h"
 #include "model/labels.h"
@@ -197,6 +198,8 @@ void note_disruption(const Change& change, Stage& stage) {
     stage.disrupt(title_of(*change.after) + " is deleted and created again, because an immutable field changes.");
   } else if (moves) {
     stage.disrupt("The address or a port of " + title_of(*change.after) + " changes, so its clients must reconnect.");
+  } else if (changes_field(difference, "spec.podSelector") && effective::is_inactive_policy(*change.after->node)) {
+    stage.disrupt("A pod without a NetworkPolicy accepts connections from every pod.");
   }
 }
 

@@ -121,6 +121,9 @@ constexpr std::string_view kStarterPravegaClients = R"(    clients:   # Only the
     # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: my-application}}
 )";
 
+constexpr std::string_view kStarterDefaultClients =
+    "  # Pravega admits only the pods of its own namespace. To admit others, list all clients in networkPolicy.clients.\n";
+
 constexpr std::string_view kStarterZookeeperClients = R"(  networkPolicyPeers:   # Only these pods can connect to ZooKeeper.
   - podSelector: {}   # All pods in the same namespace.
   # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: my-application}}
@@ -215,8 +218,8 @@ constexpr SizeRow kSizeRows[] = {
     {"architecture", {"", kStarterAmd64, kStarterAmd64}},  // A laptop can emulate amd64.
     {"racks", {"", "", ""}},
     {"copies_note", {"", "", ""}},
-    {"policies", {"", kStarterPolicies, kStarterPolicies}},
-    {"pravega_clients", {"", kStarterPravegaClients, kStarterPravegaClients}},
+    {"policies", {"$pravega_clients", kStarterPolicies, kStarterPolicies}},
+    {"pravega_clients", {kStarterDefaultClients, kStarterPravegaClients, kStarterPravegaClients}},
     {"zookeeper_clients", {"", kStarterZookeeperClients, kStarterZookeeperClients}},
     {"issuer", {"", "", kStarterIssuer}},
     {"security", {"", kStarterWithoutLogin, kStarterSecurity}},

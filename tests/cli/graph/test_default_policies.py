@@ -140,11 +140,12 @@ def test_overlay_exposes_the_ensemble(workspace: Any, overlay: str) -> None:
     assert policy_names(objects) == ALL - {"zk"}
 
 
-def test_own_policy_in_an_overlay_replaces_the_default_one_of_its_name(workspace: Any) -> None:
+@pytest.mark.parametrize("settings", [{}, {"config spec for": "flux", f"{POLICY} enabled": False}])
+def test_own_policy_in_an_overlay_replaces_the_default_one_of_its_name(workspace: Any, settings: dict[str, Any]) -> None:
     own = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "zk", "namespace": "streams"},
            "spec": {"podSelector": {"matchLabels": {"app": "zk"}}, "ingress": [{"from": [{"podSelector": {}}]}]}}
     overlay = workspace.write("a.jsonnet", f"{{zookeeper+: {{mine: {json.dumps(own)}}}}}")
-    objects = workspace.json("render", "--overlay", overlay, workspace.deployment("a.yaml", {}))
+    objects = workspace.json("render", "--overlay", overlay, workspace.deployment("a.yaml", settings))
     assert [one["spec"] for one in objects if (one["kind"], one["metadata"]["name"]) == ("NetworkPolicy", "zk")] == [own["spec"]]
 
 
@@ -263,3 +264,5 @@ def test_protected_policy_does_not_outlast_its_input(workspace: Any, tool: str, 
     before, after = (workspace.json("render", "--strict", f"--for={tool}", workspace.deployment("a.yaml", one)) for one in ({}, settings))
     live = synced(before, after)
     assert {name for name in ("zookeeper", "bookie") if reached(live, name, client("other", {})) == set(PORTS)} == opened
+    plan = workspace.json("plan", f"--for={tool}", "--old", workspace.deployment("old.yaml", {}), "a.yaml")
+    assert "accepts connections from every pod" in json.dumps(plan["stages"][0]["notes"])

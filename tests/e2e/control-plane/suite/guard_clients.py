@@ -75,7 +75,7 @@ def check_update(space: Workspace, helms: list[str], update: Update) -> list[str
     failures = compare("validate", output_of(space, f"pravegagen validate --old old.yaml {flags}"), update.reasons)
     space.shell(f"pravegagen render -o chart=chart {flags}\npravegagen render {flags} >new.yaml")
     for helm in helms:
-        command = f"{helm} template one chart -n {space.namespace} --kube-version 1.34 --dry-run=server"
+        command = f"{helm} template one chart -n {space.namespace} --kube-version 1.34 --dry-run=server --take-ownership"
         failures += compare(helm, output_of(space, f"{{ {command} >/dev/null; }}"), update.reasons)
     is_closed = CLOSED in update.reasons
     if is_closed and "PVG1933" not in output_of(space, f"pravegagen apply --yes {flags}"):
