@@ -24,8 +24,8 @@ REJECTED = {
     "reports: render --mode=hardened ZK-14-0.yaml": {"69744f7": "PVG1610"},
     "placeholder: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326"},
     "storage-limits: render input.yaml": {"7c1c3eb2": "PVG1326", "a4d1476d": "PVG1326 PVG1528"},
-    "digests: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
-    "platform: render input.yaml": dict.fromkeys(RELEASES, "PVG1202"),
+    "digests: render input.yaml": dict.fromkeys(BEFORE_0_3, "PVG1202"),
+    "platform: render input.yaml": dict.fromkeys(BEFORE_0_3, "PVG1202"),
     # These have an external Service without authentication, TLS and a list of clients. Since 0.3.0, they state a trusted network.
     **{f"{name}: render --mode=hardened input.yaml": EXPOSED
        for name in ("autoscaling", "cert-manager", "load-balancers", "network-policy-outside", "node-ports", "owners")},

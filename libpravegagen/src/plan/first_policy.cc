@@ -104,8 +104,9 @@ std::vector<ComparedObject> first_policies(const RolloutInput& input) {
     const bool is_internal = policy.node->component == Component::zookeeper || policy.node->component == Component::bookie;
     const ComparedObject* servers = is_internal ? running_servers(policy, input) : nullptr;
     if (servers == nullptr || !restricts_ingress(policy, *servers)) continue;
-    if (std::ranges::none_of(input.state, [&](const ComparedObject& live) { return restricts_ingress(live, *servers); }))
-      out.push_back(policy);
+    // The generated policies are in `before`, and the user's own are in `state`.
+    const auto is_restricting = [&](const ComparedObject& live) { return restricts_ingress(live, *servers); };
+    if (std::ranges::none_of(input.before, is_restricting) && std::ranges::none_of(input.state, is_restricting)) out.push_back(policy);
   }
   return out;
 }
