@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 size=__SIZE__
 configured=$(sed -n 's/^CLUSTER_SIZE=//p' <<<"${ENV_SH-}")
-if ((configured > size && (size < 3 || size * 2 <= configured))); then
-    echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+# A scale-down updates the ConfigMap first. A smaller size would otherwise remove members that the ensemble still needs.
+if ((configured > size)); then
+    echo "the ConfigMap has $configured members instead of $size: either a later input has replaced this Job, or the scale-down was rejected"
     exit 1
 fi
 if ! getent hosts __HEADLESS_SERVICE__; then

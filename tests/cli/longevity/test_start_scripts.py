@@ -76,7 +76,7 @@ class StartScripts(unittest.TestCase):
     def test_size_job_rejects_a_size_that_the_config_map_lacks(self):
         self.program("getent", '[ "$2" = kubernetes.default.svc ]')
         (job,) = (name for name in self.objects if name.startswith("Job/"))
-        for configured, code in ((1, 0), (3, 0), (5, 0), (7, 1)):
+        for configured, code in ((1, 0), (3, 0), (5, 1), (7, 1)):
             env = {"PATH": f"{self.root}:{os.environ['PATH']}", "ENV_SH": f"CLUSTER_NAME=zk\nCLUSTER_SIZE={configured}\n"}
             self.assertEqual(subprocess.call(pod(self.objects, job)["containers"][0]["command"], env=env, stdout=subprocess.DEVNULL), code)
 

@@ -86,9 +86,20 @@ def check_acknowledgment(site: Deployment, legacy: dict[str, Any]) -> None:
 
 
 def check_revert(site: Deployment) -> None:
-    for segments in (3, 2):
+    for segments in (49, 5, 2):
         apply_plainly(site, FIRST | {"legacy": {"retention": SHORTER}, "events": {"scaling": {"segments": segments}}})
         check_equal("the number of segments", live_streams(site)["events"]["scaling"][3], segments)
+
+
+def check_leftover(site: Deployment) -> None:
+    """The Job of the first input fits no node. The next plan deletes it."""
+    site.edit({"RenderConfig": {"jobs": {"resources": {"requests": {"cpu": "900"}}}}})
+    site.apply_manifests()
+    site.status_shows("Unschedulable", "exit code 5")
+    site.edit({"RenderConfig": {"jobs": {"resources": {"requests": {"cpu": "50m"}}}}})
+    site.apply_manifests()
+    site.run("status --wait=5m")
+    site.status_shows("LeftoverJob")
 
 
 def check_plans(site: Deployment) -> None:
@@ -129,6 +140,7 @@ def test_declared_streams(site: Deployment) -> None:
     servers = site.uids("pods")
     check_acknowledgment(site, check_creation(site))
     check_revert(site)
+    check_leftover(site)
     check_plans(site)
     check_removal(site)
     check_equal("the servers have not restarted", site.uids("pods"), servers)

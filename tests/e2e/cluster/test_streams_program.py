@@ -15,7 +15,9 @@ from harness.outcomes import wait_until
 
 SETTINGS = {"pravegaservice.container.count": 1, "controller.container.count": 1, "pravegaservice.dataLog.impl.name": "INMEMORY",
             "pravegaservice.cache.size.max": 64 << 20, "pravegaservice.service.listener.host.nameOrIp": "localhost",
-            "controller.zk.connect.uri": "localhost:2181", "autoScale.controller.connect.uri": "tcp://localhost:9090"}
+            "controller.zk.connect.uri": "localhost:2181", "controller.service.rest.listener.port": 10080, "logback.configurationFile": "warnings.xml"}
+LOG_WARNINGS = """<configuration><appender name="FILE" class="ch.qos.logback.core.FileAppender"><file>pravega.log</file>
+<encoder><pattern>%d %logger{0} %msg%n%ex{3}</pattern></encoder></appender><root level="WARN"><appender-ref ref="FILE"/></root></configuration>"""
 REST = "http://localhost:10080/v1"
 
 
@@ -24,6 +26,7 @@ class Streams:
         self.servers, self.pravegagen, self.cluster = servers, pravegagen, Cluster(servers, profile=profile)
         self.classpath = servers.store.classpath(profile)
         self.running: dict[str, subprocess.Popen[str]] = {}
+        (servers.directory / "warnings.xml").write_text(LOG_WARNINGS)
 
     def start(self, main: str, has_agent: bool = True) -> None:
         if previous := self.running.get(main):
@@ -36,7 +39,8 @@ class Streams:
         def problem() -> str:
             for process in self.running.values():
                 assert process.poll() is None, process.communicate()[0]
-            return "" if self.rest("health/readiness") == "true" else "not ready"
+            reply = self.rest("health/readiness")
+            return "" if reply == "true" else reply or "no reply"
 
         self.start(CONTROLLER, has_agent)
         wait_until("the controller is ready", 240, problem)
@@ -61,7 +65,7 @@ class Streams:
         (directory / "streams.jar").write_bytes(base64.b64decode(jar))
         (directory / "entries").write_text("".join(one.get("data", {}).get("entries", "") for one in objects))
         # The program writes its failures to /dev/termination-log, so it gets a /dev of its own.
-        private_dev = ("unshare", "--mount", "sh", "-c", 'mount -t tmpfs none /dev && exec "$@"', "sh")
+        private_dev = ("unshare", "--mount", "sh", "-c", 'mount --rbind /dev /mnt && mount -t tmpfs none /dev && ln -s /mnt/* /dev && exec "$@"', "sh")
         done = subprocess.run([*self.servers.inside, *private_dev, *JVM, "-Dlogback.configurationFile=logback.xml", "-cp", f"streams.jar:{self.classpath}",
                                "pravegagen.streams.Streams", "entries"], cwd=directory, env=os.environ | {"CONTROLLER_URL": "tcp://localhost:9090"},
                               capture_output=True, text=True, check=False, timeout=300)

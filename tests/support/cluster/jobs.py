@@ -28,6 +28,10 @@ def pod_in(script):
 def store_size(cluster, script, tick=LAST_TICK):
     name, size = re.search(r"zk set /zookeeper-operator/(\S+) CLUSTER_SIZE=(\d+)", script).groups()
     ensemble = cluster.ensemble_of(f"{name}-0")
+    configured = re.search(r"CLUSTER_SIZE=(\d+)", at(cluster.get("ConfigMap", f"{name}-configmap") or {}, "data", "env.sh") or "")
+    # The scripts of released commits accept a moderate scale-down.
+    if tick == 1 and configured and "((configured > size))" in script:
+        require(int(configured[1]) <= int(size), "the ConfigMap has more members")
     # The Job looks up the headless Service once, when it starts, and does nothing if the Service has no address.
     if tick == 1:
         ensemble.skips_size[size] = not ensemble.has_address()
