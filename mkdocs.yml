@@ -49,6 +49,7 @@ nav:
       - Networking: network.md
       - ServiceAccounts: service-accounts.md
       - Authentication and Secrets: secrets.md
+      - Permissions: permissions.md
       - TLS: tls.md
       - Plugins, init containers and sidecars: plugins.md
       - Images: images.md
