@@ -10,6 +10,7 @@
 #include "commands/status.h"
 #include "compare/object_shapes.h"
 #include "components/tool_annotations.h"
+#include "effective/policies.h"
 #include "graph/write_node.h"
 #include "live/views.h"
 #include "operations/steps.h"
@@ -52,13 +53,28 @@ std::vector<std::string> warnings_of(const Diagnostics& diagnostics) {
 
 enum class BundleKind : std::uint8_t { kustomization, chart };
 
+// Flux applies any kustomization, and other tools ignore its annotations.
+bool gets_flux_annotations(const Run& run, BundleKind kind) {
+  return kind == BundleKind::kustomization && run.mode == Mode::hardened && !run.config.spec.tool;
+}
+
+// Those annotations protect the NetworkPolicies of ZooKeeper and the bookies, so the output must overwrite the ones that it omits.
+void add_inactive_policies(const std::vector<Source>& sources, const CompileOptions& options, std::vector<BundleObject>& objects) {
+  Diagnostics diagnostics;
+  const std::vector<Source> changed = with_settings(sources, {"RenderConfig.spec.for=flux"}, diagnostics);
+  const Compilation compilation{changed, options, diagnostics};
+  const Run run = compile(decode(parse(compilation), compilation), compilation, Build::trial);
+  for (const Node& node : run.graph.nodes) {
+    if (effective::is_inactive_policy(node)) objects.push_back({node.component, node.role, tree_of(node)});
+  }
+}
+
 Value bundled_tree(const Node& node, const Run& run, BundleKind kind) {
   Value tree = tree_of(node);
   // Helm replaces a failed hook only if the next one has the same name.
   if (kind == BundleKind::chart && node.role == Role::streams_job && !ObjectView(tree).annotation("helm.sh/hook").empty())
     tree.find("metadata")->set("name", names::streams_job(ObjectView(node.origin->root).name(), ""));
-  // Flux applies any kustomization, and other tools ignore its annotations.
-  if (kind == BundleKind::kustomization && run.mode == Mode::hardened && !run.config.spec.tool) {
+  if (gets_flux_annotations(run, kind)) {
     for (const auto& [key, value] : flux_annotations(node)) {
       if (ObjectView(tree).annotation(key).empty()) set_metadata_entry(tree, "annotations", key, value);
     }
@@ -131,6 +147,7 @@ MakeVariant variants_of(const std::vector<Source>& sources, const CompileOptions
     Variant out;
     out.warnings = warnings_of(diagnostics);
     for (const Node& node : run.graph.nodes) out.objects.push_back({node.component, node.role, bundled_tree(node, run, kind)});
+    if (gets_flux_annotations(run, kind)) add_inactive_policies(changed, options, out.objects);
     if (kind == BundleKind::chart) {
       if (run.platform.network_policies == NetworkPolicies::none) {
         for (BundleObject& object : out.objects) object.state = PolicyState::if_false;

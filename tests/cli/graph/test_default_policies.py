@@ -5,6 +5,7 @@ import json
 from typing import Any
 
 import pytest
+import yaml
 from features import PRAVEGA, TLS, USERS, as_text, documents, options, resources
 from graph_checker import Checker, labels, server
 
@@ -266,3 +267,14 @@ def test_protected_policy_does_not_outlast_its_input(workspace: Any, tool: str, 
     assert {name for name in ("zookeeper", "bookie") if reached(live, name, client("other", {})) == set(PORTS)} == opened
     plan = workspace.json("plan", f"--for={tool}", "--old", workspace.deployment("old.yaml", {}), "a.yaml")
     assert "accepts connections from every pod" in json.dumps(plan["stages"][0]["notes"])
+
+
+def test_kustomization_overwrites_its_protected_policies(workspace: Any) -> None:
+    def base(settings: dict[str, Any]) -> list[Any]:
+        assert workspace.run("render", "-o", "kustomize=out", workspace.deployment("a.yaml", settings)).returncode == 0
+        files = (path for path in workspace.directory.glob("out/base/*.yaml") if path.name != "kustomization.yaml")
+        return [one for path in files for one in yaml.safe_load_all(path.read_text())]
+
+    before = base({})
+    assert reached(synced(before, []), "bookie", client("other", {})) == set()
+    assert reached(synced(before, base({f"{POLICY} enabled": False})), "bookie", client("other", {})) == set(PORTS)

@@ -44,7 +44,9 @@ def objects(text):
     for each in yaml.load_all(text, LOADER):
         if not each or "helm.sh/hook" in (each["metadata"].get("annotations") or {}):
             continue
-        # A kustomization has Flux's annotations even without --for=flux.
+        # A kustomization has Flux's annotations even without --for=flux, and so it has the inactive NetworkPolicies too.
+        if "pravegagen.io/inactive-policy" in json.dumps(each.get("spec", {}).get("podSelector")):
+            continue
         annotations = each["metadata"].pop("annotations", None) or {}
         each["metadata"]["annotations"] = {key: value for key, value in annotations.items() if not key.startswith("kustomize.toolkit.fluxcd.io/")}
         written = json.dumps(each, sort_keys=True)
@@ -151,8 +153,8 @@ class Bundles:
                 settings = []
                 for name, fields in COMPONENTS.items():
                     if name in present and f"components/{name}" not in asked or name not in some:
-                        # The base keeps the default policies of an input that does not enable the others.
-                        off = "null" if name == "network-policy" and "kind: NetworkPolicy" in base else "false"
+                        # The base keeps the default policies unless the input turns them off.
+                        off = "null" if name == "network-policy" and any(key[0] == "NetworkPolicy" for key in objects(base)) else "false"
                         settings += [f"--set=RenderConfig.spec.{field}={'true' if name in some else off}" for field in fields if name in present]
                 if "tls" in present and "tls" not in some:
                     settings += [f"--set={kind}.spec.tls=null" for kind in ("PravegaCluster", "BookkeeperCluster", "ZookeeperCluster")
