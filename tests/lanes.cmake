@@ -116,6 +116,8 @@ lane_test(agent-patches SECONDS 900 NEEDS root go node servers LOCKS maven serve
   COMMAND ${python} ${pytest} -s tests/e2e/cluster/test_agent_patches.py tests/e2e/cluster/test_streams_program.py tests/e2e/cluster/test_patch_failures.py)
 lane_test(passwords SECONDS 600 NEEDS root go node servers LOCKS maven servers-3
   COMMAND ${python} ${pytest} tests/e2e/cluster/test_passwords.py)
+lane_test(permissions SECONDS 900 NEEDS root go node servers LOCKS maven servers-3
+  COMMAND ${python} ${pytest} -s tests/e2e/cluster/test_permissions.py)
 lane_test(all-routes COMMAND ${python} tests/cli/routes/run.py ${tool} --all)
 lane_test(all-deployment-routes SECONDS 120 COMMAND ${python} tests/cli/routes/deployments.py ${tool} --all)
 lane_test(all-combinations SECONDS 150 COMMAND ${python} ${pytest} -s --thorough tests/cli/graph/test_combinations.py::test_larger_combinations)

@@ -98,7 +98,7 @@ class Pod:
         return ["env", "-i", *map(self.local, [*(f"{name}={value}" for name, value in variables.items()), *words])]
 
 
-class Pravega(Servers):  # type: ignore[misc]
+class Pravega(Servers):
     """The profile selects the class path of the servers. Clients always have the newest one."""
 
     def __init__(self, directory: pathlib.Path, pravegagen: pathlib.Path, cleanup: Any, profile: str, secrets: dict[str, dict[str, str]]) -> None:

@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
  */
 public class Teams {
     static final UTF8StringSerializer TEXT = new UTF8StringSerializer();
-    static final EventWriterConfig RETRIES = EventWriterConfig.builder().retryAttempts(1000).maxBackoffMillis(1000).enableLargeEvents(true).build();
+    static final EventWriterConfig RETRIES = EventWriterConfig.builder().retryAttempts(1000).maxBackoffMillis(1000)
+            .transactionTimeoutTime(60_000).enableLargeEvents(true).build();
     static final Map<String, Object> clients = new HashMap<>();
 
     @SuppressWarnings("unchecked")
