@@ -875,6 +875,9 @@
     withNetworkPolicyMetricsMixin(value):: { spec+: { networkPolicy+: { metrics+: value } } },
     // Service mesh whose connections the NetworkPolicies allow.
     withNetworkPolicyMesh(value):: { spec+: { networkPolicy+: { mesh: value } } },
+    // Addresses of the nodes, in CIDR notation.
+    withNetworkPolicyNodes(value):: { spec+: { networkPolicy+: { nodes: value } } },
+    withNetworkPolicyNodesMixin(value):: { spec+: { networkPolicy+: { nodes+: value } } },
     // Selects the monitoring objects to generate: PodMonitors, Prometheus alerts and a Grafana dashboard.
     withMonitoring(value):: { spec+: { monitoring: value } },
     withMonitoringMixin(value):: { spec+: { monitoring+: value } },

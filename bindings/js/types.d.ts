@@ -16,7 +16,7 @@ export interface Options {
   environment?: string;
   /** Oldest Kubernetes version that the manifests must support. If neither this option nor the RenderConfig sets it, the version is 1.28. */
   "kube-version"?: string;
-  /** Tool that will apply the manifests. One of kubectl (default), argocd, flux, kpt, helm or applyset. */
+  /** Tool that will apply the manifests. One of kubectl (default), server-side, argocd, flux, kpt, helm, applyset, terraform or pulumi. */
   for?: string;
   /** UID of the custom resource that owns the rendered objects. It is used in their ownerReferences. If the input has several custom resources, pass KIND=UID or KIND/NAME=UID for each. */
   "owner-uid"?: string[];

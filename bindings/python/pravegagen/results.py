@@ -17,7 +17,7 @@ class Options(TypedDict, total=False):
     settings: Sequence[str] | None  #: Override a field of a custom resource or the RenderConfig. The syntax is KIND[/NAME].path=value. The value is YAML, but a string field takes a number or a boolean as typed.
     environment: str | None  #: Apply the settings of this environment of the RenderMatrix in the input. --set takes precedence over them.
     kube_version: str | None  #: Oldest Kubernetes version that the manifests must support. If neither this option nor the RenderConfig sets it, the version is 1.28.
-    for_: str | None  #: Tool that will apply the manifests. One of kubectl (default), argocd, flux, kpt, helm or applyset.
+    for_: str | None  #: Tool that will apply the manifests. One of kubectl (default), server-side, argocd, flux, kpt, helm, applyset, terraform or pulumi.
     owner_uid: Sequence[str] | None  #: UID of the custom resource that owns the rendered objects. It is used in their ownerReferences. If the input has several custom resources, pass KIND=UID or KIND/NAME=UID for each.
     unknown_fields: str | None  #: How to handle fields that are not in the schema. One of error, warn, prune (also a warning) or keep (no message). By default, an unknown field is a warning inside an embedded Kubernetes type and an error elsewhere. Allowed values: error, warn, prune, keep.
     strict: bool | None  #: Treat warnings as errors.

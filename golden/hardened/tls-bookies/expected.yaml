@@ -49,6 +49,18 @@ data:
             [[ ! -f $file ]] || sed -i "s/=\($CLUSTER_NAME-[0-9]*\)\.[^:]*:/=\1.$DOMAIN:/" "$file"
         done
     fi
+    keep_only_properties() {
+        local name rest kept word="^[[:space:]]*(([^[:space:]\"']|\"[^\"]*\"|'[^']*')+)(.*)$"
+        for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JVMFLAGS; do
+            rest=${!name-} kept=''
+            while [[ $rest =~ $word ]]; do
+                rest=${BASH_REMATCH[3]}
+                case ${BASH_REMATCH[1]//[\"\']/} in -Dcom.sun.management.*) ;; -D*) kept+=" ${BASH_REMATCH[1]}" ;; esac
+            done
+            if [[ $kept ]]; then export "$name=${kept# }"; else unset "$name"; fi
+        done
+    }
+    case $0 in *[rR]eady.sh | *pre-stop.sh | *Teardown.sh) keep_only_properties ;; esac
     if [[ $0 == *zookeeperStart.sh ]]; then
         set +x
         export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError -XX:ActiveProcessorCount=2 $SERVER_JVMFLAGS"
@@ -464,7 +476,8 @@ metadata:
     app.kubernetes.io/managed-by: pravegagen
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/part-of: pravega
-  name: zk-size-3-14fe0036
+    velero.io/exclude-from-backup: "true"
+  name: zk-size-3-1e5c853c
   namespace: streams
 spec:
   backoffLimit: 10
@@ -480,6 +493,7 @@ spec:
         app.kubernetes.io/part-of: pravega
         release: zk
         sidecar.istio.io/inject: "false"
+        velero.io/exclude-from-backup: "true"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -489,8 +503,8 @@ spec:
         - |
           size=3
           configured=$(sed -n 's/^CLUSTER_SIZE=//p' <<<"${ENV_SH-}")
-          if ((configured > size && (size < 3 || size * 2 <= configured))); then
-              echo "the ConfigMap still has $configured members, and a scale-down to $size is unsafe; restore the replica count"
+          if ((configured > size)); then
+              echo "the ConfigMap has $configured members instead of $size: either a later input has replaced this Job, or the scale-down was rejected"
               exit 1
           fi
           if ! getent hosts zk-headless; then
