@@ -38,6 +38,7 @@ def check_torn_down(world, delete_data):
         # The garbage collector cannot delete a cluster-scoped object with a custom resource, and the operator keeps another tool's objects.
         is_kept = world.driver.name == "reconcile" and not delete_data and "namespace" not in obj["metadata"]
         is_kept |= world.driver.name == "reconcile" and list(world.cluster.applied.get(obj.uid, ())) == ["gitops"]
+        is_kept |= kind == "Certificate" and obj.get("spec", {}).get("isCA", False) and not delete_data  # Clients trust it.
         # The PVCs could now belong to the foreign StatefulSet that has taken the name of ours.
         is_kept |= kind == PVC and any(one["kind"] == "StatefulSet" and f"-{one.name}-" in name for one in world.obstacles)
         if must_be_deleted and not is_kept and obj.uid not in world.cluster.foreign | world.acquired:

@@ -214,6 +214,11 @@ class PlannerScenarios(Scenarios):
             self.finish()
             self.tear_down()
 
+    def test_teardown_keeps_only_the_certificate_of_the_ca(self):
+        self.start(ALL_KINDS)
+        self.tear_down(delete_data=False)
+        self.assertEqual([name for kind, name in self.cluster.objects if kind in ("Certificate", "Issuer")], ["zk-zookeeper-generated-ca"])
+
     def test_teardown_deletes_what_an_earlier_input_has_rendered(self):
         self.start(ALL_KINDS)
         earlier = {(obj["kind"], obj["metadata"]["name"]) for obj in self.driver.render(self.world.input) if "namespace" in obj["metadata"]}
@@ -221,7 +226,8 @@ class PlannerScenarios(Scenarios):
         self.world.input = Input(HARDENED, Change("turn off AutoRecovery", {BK: {"autoRecovery": False}}))
         self.tear_down(delete_data=False)
         unlisted = {("Secret", "pravega-pravega-secrets")} if self.executor == "apply" else set()
-        self.assertEqual(earlier & self.cluster.objects.keys(), {(PVC, "pravega-tier2"), *unlisted})
+        unowned = {("Certificate", "zk-zookeeper-generated-ca")} if self.executor == "reconcile" else set()
+        self.assertEqual(earlier & self.cluster.objects.keys(), {(PVC, "pravega-tier2"), *unlisted, *unowned})
 
 
 class LibraryScenarios(PlannerScenarios):

@@ -8,10 +8,10 @@ from cluster import ApiError
 from cluster.api_server import PVC_PROTECTION
 from cluster.objects import PVC, at, is_deleting
 from cluster.volumes import VOLUME
-from scenarios import HARDENED
+from scenarios import HARDENED, NO_CHANGE
 from simulation import format_trace
 from test_retained_volumes import VolumeCase, kill, long_term, shared_volume
-from world import Event, KilledError
+from world import Event, KilledError, World
 
 pytestmark = pytest.mark.usefixtures("driver")
 FINALIZER, FOREIGN = "pravegagen.io/only-teardown-deletes-stream-data", "example.com/backup"
@@ -72,11 +72,20 @@ class NextTest(StorageCase):
         self.assert_recovered()
 
     def test_streams_without_their_metadata_are_not_recovered(self) -> None:
+        def assert_nothing_starts(text: str) -> None:
+            outcome = self.driver.run(self.prepare({}))
+            # The operator repairs Services and ConfigMaps while a plan is blocked.
+            writes = [line for line in self.object_writes() if self.executor != "reconcile" or "PersistentVolume" in line]
+            self.assertEqual((outcome.state, self.cluster.workloads(), writes), ("rejected", [], []), format_trace(self.world))
+            self.assertIn(text, outcome.details)
+
+        if self.driver.runs_bash:  # The script of an installation writes the record only to a PVC of the bookies.
+            self.executors["apply"].run(World(self.executors["apply"], self.deployment, NO_CHANGE, self.cluster, pace="fast"))
         self.delete(lambda kind, name: kind not in ("Pod", VOLUME) and "Cluster" not in kind and name != CLAIM)
-        self.assert_rejected("the PVCs of ZooKeeper and the bookies are gone")
+        assert_nothing_starts("the PVCs of ZooKeeper and the bookies are gone")
         self.remove_metadata("annotations")  # A plain apply writes no record.
         self.delete_claim()
-        self.assert_rejected(f"kubectl patch pv {self.volume.name}")
+        assert_nothing_starts(f"kubectl patch pv {self.volume.name}")
 
     def test_recovery_follows_a_plain_apply(self) -> None:
         self.delete_manifests()

@@ -76,6 +76,16 @@ def test_integers_with_a_decimal_point(workspace: Any) -> None:
         assert (actual.returncode, actual.stdout) == (expected.returncode, expected.stdout)
 
 
+@pytest.mark.parametrize(("kinds", "advice"), [(("PersistentVolumeClaim",), "kubectl patch pv volume-1"),
+                                               (("PersistentVolumeClaim", "StatefulSet"), "to recover it, run `pravegagen apply")])
+def test_status_recommends_only_a_recovery_that_can_work(workspace: Any, kinds: tuple[str, ...], advice: str) -> None:
+    live = json.loads(live_text(workspace))
+    live["items"] = [one for one in live["items"] if one["kind"] in kinds]
+    live["items"][0]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    live["items"][0]["spec"]["volumeName"] = "volume-1"
+    assert advice in workspace.run("status", "--live", workspace.write("live.json", json.dumps(live)), "cluster.yaml").stdout
+
+
 def test_record_after_an_editor(workspace: Any) -> None:
     file = workspace.deployment("cluster.yaml", {})
     workspace.run("verify", "--write", "--record=record", file)
