@@ -17,7 +17,8 @@ from released_build import released_build
 RELEASE_WITH_INIT_CONTAINER = "23aefe45"
 SIGNING_KEY = {"delegationToken.signingKey.basis": "a-signing-key"}
 TOKEN = "pravega.client.auth.token"
-OPTIONS = {"autoScale.cooldown.time.seconds": "1", "autoScale.mute.time.seconds": "1", "controller.watermarking.frequency.seconds": "1"}
+OPTIONS = {"autoScale.cooldown.time.seconds": "1", "autoScale.mute.time.seconds": "1", "controller.watermarking.frequency.seconds": "1",
+           "log.level": "INFO"}
 FILE_ONLY = {"enabled": True, "controllerTokenSecret": "servers", "segmentStoreTokenSecret": "servers", "passwordAuthSecret": "file"}
 WITH_USERS = FILE_ONLY | {"serverUser": "servers", "users": [{"name": "servers", "passwordSecret": "servers", "admin": True},
                                                             {"name": "team", "passwordSecret": "team", "admin": True},
