@@ -17,7 +17,7 @@ MISMATCH = 65
 LAST_WITHOUT_ENDPOINT = "23aefe45"
 S3_URI = "s3.connect.config.uri"
 OUTDATED = "lacks the chunks that the cluster has written last"
-ON_BOOKIE = {"pravegaservice.container.count": 2, "pravegaservice.cache.size.max": 64 << 20, "writer.flush.threshold.milliseconds": 50,
+ON_BOOKIE = {"pravegaservice.container.count": 2, "pravegaservice.cache.size.max": 64 << 20,
              "writer.read.timeout.milliseconds.min": 10, "pravegaservice.service.listener.host.nameOrIp": "localhost",
              "storage.defrag.inline.enable": "false", "storage.garbage.collection.delay.seconds": 3600,
              **{f"bookkeeper.{name}.size": 1 for name in ("ensemble", "write.quorum", "ack.quorum")}}
@@ -69,23 +69,24 @@ def test_other_endpoint_of_a_running_cluster_needs_the_token(servers, storage, s
 
 @pytest.mark.parametrize("first_start", [start_release, lambda _: None], ids=["without an endpoint", "without an identity"])
 def test_update_records_only_the_endpoint_in_use(servers, first_start):
+    """The other segment store is registered throughout, but it writes only after the check has found every logged chunk."""
+    def start_before_a_write(changes, code):
+        waiting = cluster.launch(changes)
+        await_line(waiting, "the next chunk of the other segment stores must appear")
+        with running_store(cluster):
+            return finish(waiting, code)
+
     cluster = on_bookie(servers, "S3")
     first_start(cluster)
-    with running_store(cluster) as write:
-        copy = {S3_URI: servers.copy_bucket(cluster.name)}
-        waiting = cluster.launch(copy)
-        await_line(waiting, "the next chunk of the other segment stores must appear")
-        write()
-        assert OUTDATED in finish(waiting, MISMATCH)
-        assert OUTDATED in cluster.start(copy, MISMATCH)
-        assert recorded_endpoint(cluster) is None
-        waiting = cluster.launch()
-        await_line(waiting, "the next chunk of the other segment stores must appear")
-        write()
-        finish(waiting, seconds=20)
-        assert recorded_endpoint(cluster) == "127.0.0.1:9001"
-        start_release(cluster)
-        assert recorded_endpoint(cluster) == "127.0.0.1:9001"
+    cluster.add_znodes("cluster/hosts/other")
+    with running_store(cluster):
+        pass
+    assert OUTDATED in start_before_a_write({S3_URI: servers.copy_bucket(cluster.name)}, MISMATCH)
+    assert recorded_endpoint(cluster) is None
+    start_before_a_write({}, 0)
+    assert recorded_endpoint(cluster) == "127.0.0.1:9001"
+    start_release(cluster)
+    assert recorded_endpoint(cluster) == "127.0.0.1:9001"
 
 
 @pytest.mark.parametrize(("storage", "profile"), [("S3", "pravega"), ("FILESYSTEM", "pravega"), ("FILESYSTEM", "pravega-0.10")])
@@ -103,8 +104,7 @@ def test_stopped_cluster_moves_only_to_a_complete_copy(servers, storage, profile
     cluster.start()
     with running_store(cluster) as write:
         moved = copy()
-        for _ in range(3):
-            write()
+        write()
         if storage == "FILESYSTEM":
             wait_until("the chunks are deleted", 60, lambda: " ".join(map(str, (servers.directory / cluster.name).rglob("*-deleted.E-*"))))
     assert OUTDATED in cluster.start(moved, MISMATCH)

@@ -14,16 +14,13 @@ def request(method: str, url: str, data: bytes | None = None) -> bytes:
 
 def main() -> None:
     source, target, prefix = sys.argv[2:]
-    copied: set[str] = set()
-    # A running cluster creates and deletes objects meanwhile.
-    while keys := set(re.findall("<Key>(.*?)</Key>", request("GET", f"{source}?max-keys=100000&prefix={prefix}").decode())) - copied:
-        for key in map(urllib.parse.quote, keys):
-            try:
-                request("PUT", f"{target}/{key}", request("GET", f"{source}/{key}"))
-            except urllib.error.HTTPError as error:
-                if error.code != 404 or error.url.startswith(target):
-                    raise
-        copied |= keys
+    for key in map(urllib.parse.quote, re.findall("<Key>(.*?)</Key>", request("GET", f"{source}?max-keys=100000&prefix={prefix}").decode())):
+        try:
+            request("PUT", f"{target}/{key}", request("GET", f"{source}/{key}"))
+        except urllib.error.HTTPError as error:
+            # A running cluster also deletes objects.
+            if error.code != 404 or error.url.startswith(target):
+                raise
 
 
 if __name__ == "__main__":

@@ -46,6 +46,8 @@ public class BusyStore {
     }
 
     public static void main(String[] arguments) {
+        // Each flush of the storage metadata causes another one, so a shorter time would fill the storage with journals.
+        System.setProperty("writer.flush.threshold.milliseconds", "1000");
         try (CuratorFramework zookeeper = CuratorFrameworkFactory.builder().connectString(System.getProperty("pravegaservice.zk.connect.uri"))
                      .namespace("pravega/" + System.getProperty("pravegaservice.clusterName")).retryPolicy(new RetryOneTime(0)).build()) {
             zookeeper.start();
