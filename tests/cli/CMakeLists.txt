@@ -19,6 +19,7 @@ pravegagen_pytest(odd-replies cli graph/test_odd_replies.py)
 # The pod for the admin CLI, and what applications need to connect.
 pravegagen_pytest(admin-pod cli graph/test_admin_pod.py)
 pravegagen_pytest(missing-agent cli graph/test_agent.py)
+pravegagen_pytest(users cli graph/test_users.py)
 pravegagen_pytest(client-access cli graph/test_client_access.py)
 # The pods that are copies of a server's pod, and assumptions about Kubernetes, curl and the AWS SDK.
 # The default NetworkPolicies, and the rules for service meshes.

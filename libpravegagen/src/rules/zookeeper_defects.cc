@@ -4,6 +4,7 @@
 
 #include "resources/version.h"
 #include "resources/zookeeper_image.h"
+#include "schema/pass_through_type.h"
 #include "schema/value_text.h"
 #include "text/trim.h"
 #include "value/diagnostic_at.h"
@@ -34,6 +35,8 @@ bool check_complete_image(const ZookeeperResource& resource, Diagnostics& diagno
   const std::string& tag = value_or_empty(resource.spec.image->tag);
   if (repository.ends_with("pravega/zookeeper") || tag.starts_with("0.2.")) return true;
   const auto require = [&](std::string_view field, std::string_view value, std::string_view previous) {
+    const Value& written = at(resource.document->root, {"spec", "image", field});
+    if (!written.is_null() && !written.is_string()) return;  // The decoder has reported the wrong type.
     diagnostics.add(diagnostic_at(
         *resource.document, Severity::error, Code::missing_field, FieldPath{"spec", "image"} / field,
         concat({"this field is required when spec.image is set, because its default, ", previous,

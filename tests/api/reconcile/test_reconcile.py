@@ -176,11 +176,12 @@ class OperatorTest(OperatorCase):
         pods = sorted(self.cluster.uids("Pod"))
         for prefix, change in (("bk", lambda: self.annotate(BK, "restart", "true")), ("bk", lambda: self.annotate(BK, "restart", "true@2")),
                                ("pravega-pravega-controller", lambda: self.annotate(PV, "restart", "controller")),
-                               ("zk", lambda: self.cluster.patch(*ZK, {"spec": {"triggerRollingRestart": True}})),
-                               ("pravega-pravega-controller", lambda: self.cluster.patch("Secret", "users", {"data": {"userdata.txt": "Yg=="}}))):
+                               ("zk", lambda: self.cluster.patch(*ZK, {"spec": {"triggerRollingRestart": True}}))):
             self.assertEqual(self.restarted_pods(change), [name for name in pods if name.startswith(prefix)])
             self.assertEqual(self.restarted_pods(self.progress.clear), [])
             self.assert_ready()
+        # The controllers follow this Secret.
+        self.assertEqual(self.restarted_pods(lambda: self.cluster.patch("Secret", "users", {"data": {"userdata.txt": "Yg=="}})), [])
         self.assertEqual(self.restarted_pods(lambda: self.cluster.objects.pop(("Secret", "users"))), [])
 
     def test_killed_restart_happens_once(self):

@@ -21,7 +21,7 @@ from field_walk import API_VERSIONS, BASES, deployment, fields, samples, value_a
 EXCEPTIONS = [
     (r"kubernetesCluster|lint\.waivers", ".*", "Only --fleet and lint read these fields."),
     (r"kubernetesVersion", ".*", "It selects the API version against which the input is checked. The manifests suit every version."),
-    (r"spec\.(nodes|zones|clusterDomain)", ".*", "These facts about the cluster matter only if a rule or an address depends on them."),
+    (r"spec\.(nodes|zones|clusterDomain|networkPolicy\.nodes)", ".*", "These facts about the cluster matter only if a rule or an address depends on them."),
     (r"podSecurity", ".*", "The generated pods meet both restricted and baseline. The level selects the checks of the user's containers."),
     (r"spec\.for", ".*", "Some tools need no annotations."),
     (r"storage\.layout", ".*", "With one directory of each type, both layouts produce the same volumes."),
