@@ -88,7 +88,7 @@ public class Teams {
             aborted.abort();
             Transaction<String> committed = writer.beginTxn();
             committed.writeEvent(event);
-            committed.commit();
+            committed.commit(0);  // Without a time, this writer would hold back the first watermark indefinitely.
             return null;
         }
     }
