@@ -33,6 +33,8 @@ from world import Event, World
 
 pytestmark = pytest.mark.usefixtures("driver")
 ENSEMBLES = ZOOKEEPER, UPSTREAM_ZOOKEEPER
+# A running cluster without authentication gets its first NetworkPolicies only with a list of clients.
+LISTED_CLIENTS = Deployment("listed clients", HARDENED.specs, ("networkPolicy.clients=[{podSelector: {}}]",))
 
 
 def with_containers(workload, change):
@@ -96,21 +98,27 @@ class Scenarios:
     def start_without_policies(self):
         self.start(Deployment("no policies", HARDENED.specs, ("networkPolicy.enabled=false",)))
 
+    def test_first_policies_require_a_list_of_clients(self):
+        self.start_without_policies()
+        self.world.input = Input(HARDENED)
+        self.assert_stopped(self.driver.run(self.world), "spec.networkPolicy.clients")
+        self.assertEqual(bystanders.own(self.world, "NetworkPolicy"), [])
+
     def test_first_policy_is_blocked_until_it_admits_another_cluster(self):
         self.start_without_policies()
         bystanders.add_cluster(self.world)
         self.cluster.settle()
-        self.world.input = Input(HARDENED)
+        self.world.input = Input(LISTED_CLIENTS)
         self.assert_stopped(self.driver.run(self.world), "pravega-2-pravega-segment-store")
-        self.assertEqual(self.cluster.all("NetworkPolicy"), [])
+        self.assertEqual(bystanders.own(self.world, "NetworkPolicy"), [])
         peers = [{"podSelector": {"matchLabels": {"pravega_cluster": "pravega-2"}}}]
-        self.world.input = Input(HARDENED, Change("list the other cluster", {ZK: {"networkPolicyPeers": peers}}))
+        self.world.input = Input(LISTED_CLIENTS, Change("list the other cluster", {ZK: {"networkPolicyPeers": peers}}))
         self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
-        self.assertEqual(len(self.cluster.all("NetworkPolicy")), 3)
+        self.assertEqual(len(bystanders.own(self.world, "NetworkPolicy")), 5)
 
     def test_first_policy_awaits_the_list_of_clusters_in_zookeeper(self):
         self.start_without_policies()
-        self.world.input = Input(HARDENED)
+        self.world.input = Input(LISTED_CLIENTS)
         # A plan sees no workload of a cluster in another namespace. The world derives the metadata in ZooKeeper from the ConfigMaps.
         other = self.cluster.store({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "elsewhere", "namespace": "default"},
                                     "data": {"ZK_URL": "zk-client:2181", "CLUSTER_NAME": "elsewhere"}})
@@ -121,9 +129,9 @@ class Scenarios:
     def test_first_policies_restart_no_pod(self):
         self.start_without_policies()
         pods = {pod.uid for pod in self.cluster.all("Pod")}
-        self.world.input = Input(HARDENED)
+        self.world.input = Input(LISTED_CLIENTS)
         self.assertEqual(self.driver.run(self.world).state, "done", format_trace(self.world))
-        self.assertEqual((len(self.cluster.all("NetworkPolicy")), {pod.uid for pod in self.cluster.all("Pod")}), (3, pods))
+        self.assertEqual((len(bystanders.own(self.world, "NetworkPolicy")), {pod.uid for pod in self.cluster.all("Pod")}), (5, pods))
 
     def test_foreign_zookeeper_is_neither_updated_nor_deleted(self):
         for deployment, labels in zip(ENSEMBLES, (OTHER_RELEASE, {"app": "zk"})):

@@ -233,7 +233,8 @@ class RuleTest(VolumeCase):
         self.assertIn('container.count":"32', str(plan["records"]))
 
     def test_version_that_never_ran_can_be_corrected(self) -> None:
-        for patch, after in (({ZK: {"image": {"tag": "3.99.0-missing"}}}, "zk"), ({BK: {"version": "4.99.0-missing"}}, "bk"),
+        missing_zookeeper = {ZK: {"image": {"repository": "zookeeper", "tag": "3.99.0-missing"}}}
+        for patch, after in ((missing_zookeeper, "zk"), ({BK: {"version": "4.99.0-missing"}}, "bk"),
                              ({PV: {"version": "0.99.0-missing"}}, "pravega")):
             with self.subTest(after):
                 self.start(HARDENED)
