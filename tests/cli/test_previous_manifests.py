@@ -9,7 +9,8 @@ import yaml
 
 ROOT = pathlib.Path(__file__).parents[2]
 GALLERY = sorted((ROOT / "examples/gallery").glob("*.yaml"))
-RELEASE_CHANGE = ["PVG1912", "PVG1926", "PVG1926", "PVG1926"]
+# The zones restart together. The segment stores do not wait for the bookies, nor the controllers for the segment stores.
+RELEASE_CHANGE = ["PVG1912", "PVG1919", "PVG1919", "PVG1926", "PVG1926", "PVG1926"]
 
 
 @pytest.fixture

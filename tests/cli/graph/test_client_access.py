@@ -6,13 +6,14 @@ OPERATOR = {"config spec mode": "operator", "pv spec zookeeperUri": "zk-client:2
             "bk spec zookeeperUri": "zk-client:2181", f"{PRAVEGA} longtermStorage filesystem persistentVolumeClaim claimName": "my-claim",
             f"{PRAVEGA} segmentStoreResources": {key: {"cpu": "1", "memory": "4Gi"} for key in ("requests", "limits")},
             f"{PRAVEGA} segmentStoreJVMOptions": ["-Xmx1g", "-XX:MaxDirectMemorySize=2g"], **options({"pravegaservice.cache.size.max": "1073741824"})}
+LOAD_BALANCERS = FEATURES["load-balancers"] | {"config spec networkPolicy clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}
 PLAIN, SECURE = (f"{scheme}://pv-pravega-controller.streams.svc:9090" for scheme in ("tcp", "tls"))
 
 
 @pytest.mark.parametrize(("settings", "from_live_objects", "with_input"), [
     ({}, PLAIN, PLAIN),
     (TLS, SECURE, SECURE),
-    (FEATURES["load-balancers"], PLAIN, PLAIN),
+    (LOAD_BALANCERS, PLAIN, PLAIN),
     (FEATURES["suffixes"] | TLS, *["tls://pv-c.streams.svc:9090"] * 2),
     (OPERATOR, PLAIN, PLAIN),
     (OPERATOR | TLS, None, PLAIN),
@@ -28,7 +29,7 @@ def test_status_shows_the_uri(workspace, settings, from_live_objects, with_input
 
 
 @pytest.mark.parametrize("settings", [
-    {}, FEATURES["load-balancers"], FEATURES["suffixes"],
+    {}, LOAD_BALANCERS, FEATURES["suffixes"],
     {"pv spec tls dnsNames": {"segmentStore": ["*.internal", "*.streams.example.com"], "controller": ["*.internal", "streams.example.com"]}}])
 def test_short_wildcards_hide_no_other_name(workspace, settings):
     """The client stops at the first wildcard that has only one more label."""

@@ -15,8 +15,8 @@ EXCUSES = {"budget": ({"budgets"}, "PVG1509"), "selector": ({"label-in-template"
            "connection": ({"three-namespaces", "zookeeper-without-namespace"}, "PVG1108")}
 # An input may be rejected only with these codes, and only if it has a feature of each set.
 CONFLICTS = [("PVG1714", {"second-deployment"}, {"fixed-node-ports", "shared-address", "nfs"}),
-             ("PVG1314", {"cert-manager"}, {"node-ports", "fixed-node-ports", "shared-address"}),
-             ("PVG1108", {"monitoring", "cert-manager"}, {"zookeeper-without-namespace"})]
+             ("PVG1314", {"cert-manager", "generated-ca"}, {"node-ports", "fixed-node-ports", "shared-address"}),
+             ("PVG1108", {"monitoring", "cert-manager", "generated-ca"}, {"zookeeper-without-namespace"})]
 
 
 def unreported(command, names):

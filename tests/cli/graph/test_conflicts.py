@@ -7,6 +7,8 @@ from features import FEATURES, PRAVEGA, S3, as_text, external, options, resource
 
 STORAGE = f"{PRAVEGA} longtermStorage"
 IMAGE = {"zk spec image": {"repository": "zookeeper", "tag": "3.9.6"}}  # Without it, a previous input causes a warning.
+# External access requires the list. Every deployment has it, because the environments of a matrix share one RenderConfig.
+CLIENTS = {"config spec networkPolicy clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}
 MOVE = "{segmentStore+: {configMap+: {data+: {JAVA_OPTS: std.strReplace(super.JAVA_OPTS, 'bucket=events', 'bucket=other')}}}}"
 
 
@@ -59,14 +61,14 @@ def conflicts(result):
 
 
 def write_matrix(workspace, environments):
-    """Returns the custom resources of all environments. The directory fleet/base has them as a base and a matrix."""
+    """Returns a RenderConfig and the custom resources of all environments. The directory fleet/base has them as a base and a matrix."""
     found = {name: list(resources(in_namespace(name) | settings).values())[1:] for name, settings in environments.items()}
     listed = [{"name": name, "settings": [f"{one['kind']}.{path}={json.dumps(value)}" for one in documents
                                           for path, value in (("spec", one["spec"]), ("metadata.namespace", one["metadata"]["namespace"]))]}
               for name, documents in found.items()]
-    workspace.deployment("fleet/base/cluster.yaml", {})
+    workspace.deployment("fleet/base/cluster.yaml", CLIENTS)
     workspace.write("fleet/base/matrix.yaml", as_text([{"apiVersion": "pravegagen.io/v1alpha1", "kind": "RenderMatrix", "spec": {"environments": listed}}]))
-    return [one for documents in found.values() for one in documents]
+    return [resources(CLIENTS)["config"], *(one for documents in found.values() for one in documents)]
 
 
 @pytest.mark.parametrize("command", ["validate", "render", "diff", "plan"])
@@ -111,7 +113,7 @@ def test_conflict_does_not_prevent_the_way_out(workspace):
     workspace.write("both.yaml", as_text(write_matrix(workspace, {"dev": s3(prefix="data"), "prod": s3(prefix="data/")})))
     workspace.write("fixed.yaml", as_text(write_matrix(workspace, {"dev": s3(prefix="dev"), "prod": s3(prefix="data/")})))
     assert workspace.json("teardown", "both.yaml")["stages"]
-    assert workspace.json("plan", "--old=both.yaml", "--accept=PVG1907=PravegaCluster/pv", "fixed.yaml")["stages"]
+    assert workspace.json("plan", "--old=both.yaml", "--accept=PVG1907=PravegaCluster/dev/pv", "fixed.yaml")["stages"]
 
 
 @pytest.mark.parametrize(("command", "exit_code"), [("validate", 3), ("diff", 1), ("plan", 1)])

@@ -43,6 +43,7 @@ kind: PravegaCluster
 metadata: {name: pv, namespace: s}
 spec:
   reservedPortList: ["12346"]
+  trustedNetwork: true
   tls: {dnsNames: {controller: [streams.example.com]}}
   externalAccess: {enabled: true, type: NodePort, loadBalancerClass: example.com/lb, nodePorts: {grpc: 30009, rest: 30008}}
   pravega:
