@@ -90,12 +90,85 @@ std::vector<Action> small_actions(const Stage& stage) {
   return out;
 }
 
+// Keeps large binary files of ConfigMaps, such as the agent's JAR, out of the templates. The Workflow contains each file once, as an
+// annotation of its pods, and a step reads it from a downward API volume.
+class AnnotatedFiles {
+ public:
+  // Replaces each large file in the result of manifest_input() with a bash variable, and returns the commands that set the variables.
+  std::string extract(const Action& action, std::string& input) {
+    const op::Manifests* manifests = action.manifests();
+    if (manifests == nullptr) return {};
+    std::string commands;
+    for (const Value& manifest : manifests->objects) {
+      for (const Member& file : members(at(manifest, "binaryData"))) {
+        const std::string name = file.value.is_string() ? store(file.value.string()) : "";
+        if (name.empty()) continue;
+        const std::string_view text = file.value.string();
+        const std::size_t start = input.find(concat({"\"", text, "\""}));
+        if (start == std::string::npos) continue;
+        input.replace(start + 1, text.size(), concat({"'\"$", name, "\"'"}));
+        // The file is empty if a user or a webhook has removed the annotation.
+        commands += concat({name, "=$(cat ", kDirectory, "/", name, ")\n"});
+        commands += concat({"[ ${#", name, "} = ", std::to_string(text.size()), " ] || { say 'The annotation ", key_of(name),
+                            " of this pod is missing or was changed, so the step cannot continue.'; exit 1; }\n"});
+      }
+    }
+    return commands;
+  }
+
+  [[nodiscard]] static Value mounts() { return Value::list({Value::map({{"name", kVolume}, {"mountPath", kDirectory}})}); }
+
+  // Argo adds the volume only to the pods that mount it.
+  void add_to(Value& spec, Value& pod_metadata) const {
+    if (texts_.empty()) return;
+    Value annotations = Value(Value::Map());
+    Value::List sources;
+    for (std::size_t i = 0; i < texts_.size(); ++i) {
+      const std::string key = key_of(name_of(i));
+      annotations.set(key, texts_[i]);
+      const Value field = Value::map({{"fieldPath", concat({"metadata.annotations['", key, "']"})}});
+      sources.push_back(Value::map({{"path", name_of(i)}, {"fieldRef", field}}));
+    }
+    pod_metadata.set("annotations", std::move(annotations));
+    spec.set("volumes", Value::list({Value::map({{"name", kVolume}, {"downwardAPI", Value::map({{"items", std::move(sources)}})}})}));
+  }
+
+ private:
+  static constexpr std::string_view kDirectory = "/etc/pravegagen-files";
+  static constexpr std::string_view kVolume = "pravegagen-files";
+  // A smaller file fits into a step together with the functions that apply it.
+  static constexpr std::size_t kSmallestFileBytes = 96 << 10;
+  // Kubernetes limits all annotations of a pod to 256 KiB. The reserve is for the annotations of Argo and of webhooks.
+  static constexpr std::size_t kAllFilesBytes = (256 - 16) << 10;
+
+  static std::string name_of(std::size_t index) { return "file_" + std::to_string(index + 1); }
+  static std::string key_of(std::string_view name) { return concat({"pravegagen.io/", name}); }
+
+  // Returns the name of the file, or an empty text if the file stays in its manifest. Base64 needs no escapes in JSON, bash or Argo.
+  std::string store(std::string_view text) {
+    const auto found = std::ranges::find(texts_, text);
+    if (found != texts_.end()) return name_of(static_cast<std::size_t>(found - texts_.begin()));
+    if (text.size() < kSmallestFileBytes || bytes_ + text.size() > kAllFilesBytes || !is_plain_base64(text)) return {};
+    bytes_ += text.size();
+    texts_.emplace_back(text);
+    return name_of(texts_.size() - 1);
+  }
+
+  static bool is_plain_base64(std::string_view text) {
+    return text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=") == std::string_view::npos;
+  }
+
+  std::vector<std::string> texts_;
+  std::size_t bytes_ = 0;
+};
+
 // Consecutive commands of a stage.
 struct WorkflowStep {
   std::string source = {};
   std::size_t bytes = 0;              // The size after Argo has replaced the parameters.
   std::optional<Action> action = {};  // The first action.
   bash::Printer printer = {};         // It has printed only these actions.
+  bool reads_files = false;           // It needs the volume of AnnotatedFiles.
 };
 
 // Builds the Workflow in three passes: it finds the repeated parts of the manifests, prints the commands, and packs them into steps.
@@ -156,10 +229,12 @@ class WorkflowPrinter {
     std::vector<WorkflowStep> out;
     const auto add = [&](std::string_view command, const std::optional<Action>& action = {}, bool continues_unit = false) {
       if (!continues_unit || out.empty()) out.push_back({.action = action});
-      const std::string text = without_variables(trim(command));
-      const std::string input = action ? manifest_input(*action) : "";
+      std::string input = action ? manifest_input(*action) : "";
+      const std::string reads = action ? files_.extract(*action, input) : "";
+      const std::string text = reads + without_variables(trim(command));
       out.back().source += concat({text, with_parameters(input), "\n"});
       out.back().bytes += go_json_size(text + input);
+      if (!reads.empty()) out.back().reads_files = true;
       if (action) std::ignore = out.back().printer.command(*action);
     };
     if (&stage == &stages_.stages.front()) {
@@ -197,12 +272,14 @@ class WorkflowPrinter {
       is_open = fits;
       steps.back().source += unit.source;
       steps.back().bytes += unit.bytes;
+      if (unit.reads_files) steps.back().reads_files = true;
     }
     if (stage.risk >= Risk::disruptive) add_step("before-" + name, "let-it-go-on");
     for (std::size_t i = 0; i < steps.size(); ++i) {
       const std::string step = i == 0 ? name : concat({name, "-part-", std::to_string(i + 1)});
-      const Value script =
-          Value::map({{"image", "{{workflow.parameters.image}}"}, {"command", Value::list({"bash"})}, {"source", steps[i].source}});
+      Value script = Value::map({{"image", "{{workflow.parameters.image}}"}, {"command", Value::list({"bash"})}});
+      if (steps[i].reads_files) script.set("volumeMounts", AnnotatedFiles::mounts());
+      script.set("source", steps[i].source);
       templates_.push_back(Value::map({{"name", step}, {"metadata", metadata}, {"script", script}}));
       add_step(step, step);
       if (steps[i].bytes > largest.bytes) largest = steps[i];
@@ -216,7 +293,10 @@ class WorkflowPrinter {
     for (const Value& one : shared_) parameters.push_back(one);
     templates_.push_back(Value::map({{"name", "stages"}, {"steps", std::move(steps_)}}));
     Value out = Value::map({{"entrypoint", "stages"}, {"arguments", Value::map({{"parameters", std::move(parameters)}})}});
-    if (!labels.empty()) out.set("podMetadata", Value::map({{"labels", labels}}));
+    Value pod_metadata = Value(Value::Map());
+    if (!labels.empty()) pod_metadata.set("labels", labels);
+    files_.add_to(out, pod_metadata);
+    if (!pod_metadata.empty()) out.set("podMetadata", std::move(pod_metadata));
     Value::List secrets;
     for (const std::string& name : platform.pull_secrets) secrets.push_back(Value::map({{"name", name}}));
     if (!secrets.empty()) out.set("imagePullSecrets", std::move(secrets));
@@ -231,6 +311,7 @@ class WorkflowPrinter {
 
   const Stages& stages_;
   bash::Printer printer_;
+  AnnotatedFiles files_;
   std::map<std::string, Part, std::less<>> parts_;
   std::size_t function_bytes_ = 0;
   std::size_t label_bytes_ = 0;
