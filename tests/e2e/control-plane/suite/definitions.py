@@ -22,7 +22,10 @@ OURS = {"pravega.pravega.io/v1beta1": "PravegaCluster", "bookkeeper.pravega.io/v
 QUANTITIES = "CEL has quantities from Kubernetes 1.29 on, and sizes of the JVM never"
 CATALOGUE = "a rule per property costs more than a server allows"
 LISTS = "the CRDs have no rules about the items of lists, whose length is unlimited"
+STORED_IMAGE = "stored resources of earlier releases can lack this field, so the CRD does not require it"
 UNDECIDED = {
+    "PVG1202 spec.image.repository": STORED_IMAGE,
+    "PVG1202 spec.image.tag": STORED_IMAGE,
     "PVG1326": "a waiver in the RenderConfig can accept it",
     "PVG1528": "a waiver in the RenderConfig can accept it",
     "PVG1531": "a waiver in the RenderConfig can accept it",
@@ -30,6 +33,8 @@ UNDECIDED = {
     "PVG1533": "the RenderConfig lists the clients",
     "PVG1534": "the RenderConfig lists the nodes",
     "PVG1529": LISTS,
+    "PVG1537": LISTS,
+    "PVG1314 spec.authentication.segmentStoreTokenSecret": "a variable can replace the options that contain the signing key",
     "PVG1314 spec.authentication.serverUser": LISTS,
     "PVG1503 spec.authentication.serverUser": LISTS,
     "PVG1503 spec.authentication.users[0].admin": LISTS,
