@@ -353,12 +353,12 @@ class Workflow(Script):
     name = output = "workflow"
 
     def is_empty(self, script):
-        return not argo.step_scripts(script)
+        return not argo.steps(script)
 
     def run_script(self, gateway, world, script):
         log = ""
-        for source in argo.step_scripts(script):
-            (gateway.directory / "step.sh").write_text(source)
+        for step in argo.steps(script):
+            step.write(gateway.directory)
             code, output, errors = gateway.run(["bash", "step.sh"], world.environment)
             log += errors
             if code:

@@ -1,5 +1,6 @@
 """Argo can store and start every Workflow that the command prints, and it passes the user's text to kubectl unchanged."""
 
+import base64
 import json
 import subprocess
 
@@ -7,8 +8,10 @@ import argo
 import pytest
 from cluster.objects import merged
 from cluster.resources import BK, PV, ZK, resource
-from scenarios import BOOKKEEPER, ZOOKEEPER, Change, Deployment, scale
+from scenarios import BOOKKEEPER, HARDENED, NO_CHANGE, ZOOKEEPER, Change, Deployment, scale
 from simulation import converge, create_world, format_trace
+
+AGENT = "pravega-pravega-agent"
 
 
 def print_workflow(pravegagen, tmp_path, resources, *words):
@@ -35,7 +38,7 @@ def test_functions_and_job_scripts_appear_once(pravegagen, tmp_path):
     assert done.returncode == 0, done.stderr
     assert done.stdout.count("call_kubectl() {") == 1
     assert done.stdout.count("parse_ledgers() {") <= 3  # The Jobs drain, decommission and retire have different scripts.
-    assert sum(script.count("parse_ledgers() {") for script in argo.step_scripts(done.stdout)) == 3 * 30
+    assert sum(step.source.count("parse_ledgers() {") for step in argo.steps(done.stdout)) == 3 * 30
 
 
 def test_stage_that_exceeds_one_step_is_split(executors):
@@ -54,6 +57,38 @@ def test_large_manifest_fits_beside_a_rollout(executors):
     with driver.connect(world) as gateway:
         assert driver.write_script(gateway, world.input)[1].count("call_kubectl() {") == 2
     assert converge(world) == "done", format_trace(world)
+
+
+def mounted_contents(workflow):
+    return [content for step in argo.steps(workflow) for files in step.mounts.values() for content in files.values()]
+
+
+def test_jar_appears_once_and_can_grow_by_a_third(pravegagen, tmp_path):
+    resources = [merged(resource(kind), {"metadata": {"namespace": name}}) for name in ("one", "two") for kind in (ZK, BK, PV)]
+    done = print_workflow(pravegagen, tmp_path, resources, "plan")
+    assert done.returncode == 0, done.stderr
+    (jar,) = set(mounted_contents(done.stdout))
+    assert done.stdout.count(jar) == 1
+    # The agent must keep its JAR, so another ConfigMap gets the larger file.
+    larger = base64.b64encode(bytes(len(base64.b64decode(jar)) * 4 // 3 + 1)).decode()
+    (tmp_path / "larger.jsonnet").write_text(f"{{zookeeper+: {{configMap+: {{binaryData: {{file: '{larger}'}}}}}}}}")
+    done = print_workflow(pravegagen, tmp_path, [resource(ZK)], "plan", "--overlay=larger.jsonnet")
+    assert done.returncode == 0, done.stderr
+    assert mounted_contents(done.stdout) == [larger]
+
+
+def test_jar_reaches_the_cluster_or_stops_its_step(executors):
+    driver = executors["workflow"]
+    world = create_world(driver, HARDENED, NO_CHANGE)
+    files = world.cluster.get("ConfigMap", AGENT)["binaryData"]
+    world.cluster.patch("ConfigMap", AGENT, {"binaryData": {"pravegagen.jar": "AAAA"}})
+    with driver.connect(world) as gateway:
+        workflow = driver.write_script(gateway, world.input)[1]
+        code, _, errors = driver.run_script(gateway, world, workflow.replace("    pravegagen.io/file_1:", "    example.com/other:"))
+    assert (code, world.writes) == (1, [])
+    assert "The annotation pravegagen.io/file_1 of this pod is missing" in errors
+    assert converge(world) == "done", format_trace(world)
+    assert world.cluster.get("ConfigMap", AGENT)["binaryData"] == files
 
 
 @pytest.mark.parametrize(("resources", "line", "reason"), [

@@ -47,8 +47,9 @@ def test_removing_a_needed_object_is_reported(pravegagen, tmp_path, file):
         removal = "".join(f"{{{key}+: " for key in parents) + f"{{{last}: null}}" + "}" * len(parents)
         new = [found for found in findings(pravegagen, tmp_path, file, removal) if found not in usual]
         assert [found for found in new if one["name"] in found["message"] and found["code"] in ("PVG1814", "PVG1806")], (one["id"], new)
-        # A user can create the object separately, so its removal must not cause other findings.
-        assert {found["code"] for found in new} <= {"PVG1814", "PVG1806"}, (one["id"], new)
+        # A user can create the object separately, so its removal must not cause other findings. Only the agent must be in the output.
+        others = {found["code"] for found in new} - {"PVG1814", "PVG1806"}
+        assert others == ({"PVG1816"} if one["mapPath"][-1] == "agent" else set()), (one["id"], new)
 
 
 @pytest.mark.parametrize(("overlay", "codes"), [

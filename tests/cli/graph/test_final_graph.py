@@ -7,6 +7,7 @@ from features import BASE, FEATURES, PRAVEGA, as_text, documents, resources
 from graph_checker import Checker
 
 EXPOSED = BASE | FEATURES["load-balancers"]
+CLIENTS = {"config spec networkPolicy clients": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}  # External access requires this list.
 SMALL = {"memory": "64Mi"}
 DNS = "{ports: [{port: 53, protocol: 'UDP'}]}"
 
@@ -56,7 +57,7 @@ def test_budget_from_a_field(workspace, mode, evictions, paths):
     (patch("zookeeper.statefulSet.spec", "replicas: 5"), "PVG1814"),
     (patch("controller.service.spec", "ports: [port {targetPort: 1234} for port in super.ports]"), "PVG1814"),
     (patch("segmentStore.networkPolicy.spec", "egress: super.egress[:std.length(super.egress) - 1]"), "PVG1815"),
-    (patch("controller.deployment.metadata", "namespace: 'other'"), "PVG1814"),
+    (patch("autoRecovery.deployment.metadata", "namespace: 'other'"), "PVG1814"),
     (patch("controller.service.spec", "ports: [port {port+: 1} for port in super.ports]"), "PVG1814"),
     (patch("segmentStore.networkPolicy.spec", f"egress: [{DNS}]"), "PVG1815"),
     (patch("bookie.networkPolicy.spec", "egress: super.egress[1:]"), "PVG1815"),
@@ -67,6 +68,11 @@ def test_budget_from_a_field(workspace, mode, evictions, paths):
     (patch("autoRecovery.deployment.spec.template.spec", "containers: [super.containers[0] {resources: {limits: {memory: '64Mi'}}}]"), "PVG1501")])
 def test_overlay_that_breaks_a_relation(workspace, overlay, code):
     assert workspace.codes(*overlaid(workspace, EXPOSED, overlay)) - workspace.codes("a.yaml") == warnings(code)
+
+
+def test_controller_in_another_namespace_lacks_the_agent(workspace):
+    words = overlaid(workspace, EXPOSED, patch("controller.deployment.metadata", "namespace: 'other'"))
+    assert ("error", "PVG1816") in workspace.codes(*words)
 
 
 @pytest.mark.parametrize(("most", "code"), [(3, None), (5, "PVG1814")])
@@ -124,7 +130,8 @@ def test_new_zone_changes_no_rack_script(workspace):
     (FEATURES["autoscalers"], "HorizontalPodAutoscaler/pv-pravega-controller"), (BASE, "NetworkPolicy/pv-segmentstore")])
 @pytest.mark.parametrize("more", [{}, {"bk spec replicas": 5}], ids=["alone", "with a scale-down"])
 def test_plain_apply_leaves_objects(workspace, feature, left, more):
-    words = "--old", workspace.deployment("old.yaml", feature | more), workspace.deployment("a.yaml", {})
+    without_policies = {"config spec networkPolicy enabled": False}
+    words = "--old", workspace.deployment("old.yaml", feature | more), workspace.deployment("a.yaml", without_policies)
     assert [one["code"] for one in workspace.diagnostics(*words) if left in one["message"]] == ["PVG1919"]
     assert not [one for one in workspace.diagnostics("--for=helm", *words) if left in one["message"]]
 
@@ -155,7 +162,7 @@ def test_workflow_and_helm_test_have_the_shared_settings(workspace):
     for one in (workflow, yaml.safe_load((workspace.directory / "chart/templates/tests/stream.yaml").read_text())):
         assert one["metadata"]["labels"]["owner"] == one["metadata"]["annotations"]["owner"] == "data"
         assert one["spec"]["imagePullSecrets"] == [{"name": "key"}]
-    assert workflow["spec"]["podMetadata"] == {"labels": {"owner": "data"}}
+    assert workflow["spec"]["podMetadata"]["labels"] == {"owner": "data"}
 
 
 def test_plugins_render_alike(workspace):
@@ -167,8 +174,8 @@ def test_plugins_render_alike(workspace):
 
 
 @pytest.mark.parametrize(("settings", "expected"), [
-    (FEATURES["shared-address"], set()),
-    (FEATURES["shared-address"] | {f"{PRAVEGA} segmentStoreExternalTrafficPolicy": "Local"}, warnings("PVG1314")),
+    (CLIENTS | FEATURES["shared-address"], set()),
+    (CLIENTS | FEATURES["shared-address"] | {f"{PRAVEGA} segmentStoreExternalTrafficPolicy": "Local"}, warnings("PVG1314")),
     (dict.fromkeys(("bk spec zookeeperUri", "pv spec zookeeperUri"), "zk-1.corp.example.com:2181"), set()),
     ({f"{PRAVEGA} segmentStoreContainerEnv": [{"name": "BK_ZK_URL", "value": "other.example.com:2181"}]}, warnings("PVG1711")),
     ({"bk spec autoRecoveryPodTemplate spec containers": [{"name": "autorecovery", "resources": {"limits": SMALL, "requests": SMALL}}]},
