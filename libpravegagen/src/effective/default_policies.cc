@@ -9,6 +9,7 @@
 #include "effective/policies.h"
 #include "graph/write_node.h"
 #include "program/address.h"
+#include "program/metadata.h"
 #include "resolve/network.h"
 #include "resources/object_names.h"
 #include "resources/spec_access.h"

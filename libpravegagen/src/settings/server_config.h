@@ -11,8 +11,8 @@
 #include "catalog/jvm_memory.h"
 #include "catalog/properties.h"
 #include "program/address.h"
-#include "value/value.h"
 #include "resources/component.h"
+#include "value/value.h"
 
 namespace pvg::effective {
 
