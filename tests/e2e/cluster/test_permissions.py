@@ -171,8 +171,17 @@ def use_java_client(site):
         get stream-reader stock -> two of 1
         get other stock -> refused
         """)
-    tag = subprocess.check_output(["sh", "-c", block("permissions.md", "sh").replace("audit", "creator")], text=True).strip()
-    site.run(f"tagGroup creator shared {tag} -> refused\ntagGroup writer shared {tag} -> true\nread creator shared -> first")
+    assert not transfer_group(site, "creator")
+    assert transfer_group(site, "writer")
+    site.run("read creator shared -> first")
+
+
+def transfer_group(site, user):
+    """The user gives the group `shared` to the user `creator`, with the manual's request."""
+    script = block("permissions.md", "sh").replace("orders:$(cat orders.password)", f"{user}:password-{user}")
+    script = script.replace("audit", "creator").replace("orders", "shop").replace("reports", "shared")
+    variables = {"PATH": os.environ["PATH"], "CONTROLLER_REST_URL": "http://localhost:10080"}
+    return subprocess.run([*site.servers.inside, "sh", "-ec", script], env=variables, check=False).returncode == 0
 
 
 @pytest.fixture(scope="module")
@@ -244,7 +253,9 @@ def test_python_and_flink(site, tmp_path):
     (tmp_path / "hello.py").write_text(block("clients.md", "python").replace('"demo"', '"shop"'))
     source = '.forStream("shop/greetings").withReaderGroupScope("shop")'
     copy = block("clients.md", "java", "class Copy").replace('.forStream("greetings")', source).replace("10_000", "1000")
-    (tmp_path / "Copy.java").write_text(copy)
+    # On a busy machine, the job's submission takes longer than Flink's default of 10 seconds.
+    patient = 'createLocalEnvironment(1, new org.apache.flink.configuration.Configuration() {{ setString("akka.ask.timeout", "2 min"); }})'
+    (tmp_path / "Copy.java").write_text(copy.replace("getExecutionEnvironment()", patient))
     (tmp_path / "pom.xml").write_text(re.sub(r"<dependency>.*</dependency>", block("clients.md", "xml", "flink"), block("clients.md", "xml")))
     build = [block("clients.md", "sh", "pip install"), block("clients.md", "sh", "mvn"), block("clients.md", "sh", "javac").splitlines()[0]]
     subprocess.run(["sh", "-ec", "\n".join(build)], cwd=tmp_path, check=True)
@@ -264,5 +275,5 @@ def test_oldest_pravega(tmp_path, pravegagen):
     with contextlib.ExitStack() as cleanup:
         oldest = Site(tmp_path, pravegagen, cleanup, "0.10.0")
         oldest.deploy(pravegagen, GRANTS | STREAM_GRANTS, "segmentstore", "controller")
-        use_java_client(oldest)
         assert not oldest.deviations("writer", "reader", *STREAM_GRANTS, "other", "anonymous")
+        use_java_client(oldest)

@@ -131,10 +131,6 @@ public class Teams {
         }
     }
 
-    public static Object tagGroup(String user, String group, String tag) throws Exception {
-        return streams(user).updateStream("shop", "_RG" + group, StreamConfiguration.builder().scalingPolicy(ScalingPolicy.fixed(1)).tag(tag).build());
-    }
-
     /** Writes events with rising times, until the reader has a time window from the watermarks. */
     public static Object watermark(String writer, String stream, String reader, String group) throws Exception {
         for (long time = 1; time < 240; time++) {
