@@ -252,7 +252,8 @@ def test_python_and_flink(site, tmp_path):
 
     (tmp_path / "hello.py").write_text(block("clients.md", "python").replace('"demo"', '"shop"'))
     source = '.forStream("shop/greetings").withReaderGroupScope("shop")'
-    copy = block("clients.md", "java", "class Copy").replace('.forStream("greetings")', source).replace("10_000", "1000")
+    # The first checkpoint can start before the source has joined its group, and then has to expire.
+    copy = block("clients.md", "java", "class Copy").replace('.forStream("greetings")', source).replace("120_000", "20_000")
     # On a busy machine, the job's submission takes longer than Flink's default of 10 seconds.
     patient = 'createLocalEnvironment(1, new org.apache.flink.configuration.Configuration() {{ setString("akka.ask.timeout", "2 min"); }})'
     (tmp_path / "Copy.java").write_text(copy.replace("getExecutionEnvironment()", patient))
