@@ -34,6 +34,7 @@ UNDECIDED = {
     "PVG1534": "the RenderConfig lists the nodes",
     "PVG1529": LISTS,
     "PVG1537": LISTS,
+    "PVG1507 spec.tls.static.controllerSecret": "a JVM option or a variable can turn off TLS towards the segment stores",
     "PVG1314 spec.authentication.segmentStoreTokenSecret": "a variable can replace the options that contain the signing key",
     "PVG1314 spec.authentication.serverUser": LISTS,
     "PVG1503 spec.authentication.serverUser": LISTS,
