@@ -11,7 +11,7 @@ namespaced:
 - {apiGroups: ["bookkeeper.pravega.io"], verbs: [get, list, patch, watch], resources: [bookkeeperclusters]}
 - {apiGroups: ["bookkeeper.pravega.io"], verbs: [patch], resources: [bookkeeperclusters/status]}
 - {apiGroups: ["bookkeeper.pravega.io"], verbs: [update], resources: [bookkeeperclusters/finalizers]}
-- {apiGroups: ["cert-manager.io"], verbs: [create, delete, get, list, patch, watch], resources: [certificates]}
+- {apiGroups: ["cert-manager.io"], verbs: [create, delete, get, list, patch, watch], resources: [certificates, issuers]}
 - {apiGroups: ["monitoring.coreos.com"], verbs: [create, delete, get, list, patch, watch], resources: [podmonitors, prometheusrules]}
 - {apiGroups: ["networking.k8s.io"], verbs: [create, delete, get, list, patch, watch], resources: [networkpolicies]}
 - {apiGroups: ["policy"], verbs: [create, delete, get, list, patch, watch], resources: [poddisruptionbudgets]}

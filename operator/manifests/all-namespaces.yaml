@@ -24,7 +24,7 @@ rules:
 - {"apiGroups":["bookkeeper.pravega.io"],"resources":["bookkeeperclusters"],"verbs":["get","list","patch","watch"]}
 - {"apiGroups":["bookkeeper.pravega.io"],"resources":["bookkeeperclusters/status"],"verbs":["patch"]}
 - {"apiGroups":["bookkeeper.pravega.io"],"resources":["bookkeeperclusters/finalizers"],"verbs":["update"]}
-- {"apiGroups":["cert-manager.io"],"resources":["certificates"],"verbs":["create","delete","get","list","patch","watch"]}
+- {"apiGroups":["cert-manager.io"],"resources":["certificates","issuers"],"verbs":["create","delete","get","list","patch","watch"]}
 - {"apiGroups":["monitoring.coreos.com"],"resources":["podmonitors","prometheusrules"],"verbs":["create","delete","get","list","patch","watch"]}
 - {"apiGroups":["networking.k8s.io"],"resources":["networkpolicies"],"verbs":["create","delete","get","list","patch","watch"]}
 - {"apiGroups":["policy"],"resources":["poddisruptionbudgets"],"verbs":["create","delete","get","list","patch","watch"]}

@@ -319,6 +319,10 @@ spec:
                     enum:
                     - istio
                     - linkerd
+                  nodes:
+                    type: array
+                    items:
+                      type: string
               monitoring:
                 type: object
                 properties:
@@ -428,7 +432,6 @@ spec:
                     required:
                     - secretName
                 required:
-                - issuerRef
                 - keyStorePassword
               priorityClasses:
                 type: object
@@ -449,11 +452,14 @@ spec:
                 type: string
                 enum:
                 - kubectl
+                - server-side
                 - argocd
                 - flux
                 - kpt
                 - helm
                 - applyset
+                - terraform
+                - pulumi
               compat:
                 type: string
                 enum:
