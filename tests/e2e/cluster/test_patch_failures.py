@@ -75,7 +75,9 @@ def test_other_build_needs_only_its_permission_patches(servers, server):
     def start(changes, code=0):
         return cluster.start(changes, code, main=MAINS[server])
 
-    cluster = without_javassist(forked(servers, JOURNAL, "applyChunkAddition"))
+    # A server knows a release by the classes that its own patches change.
+    changed = ("io.pravega.client.stream.impl.ReaderGroupStateManager", "updateLagIfNeeded") if server == "controller" else (JOURNAL, "applyChunkAddition")
+    cluster = without_javassist(forked(servers, *changed))
     report = f"agent: runs without the patches {','.join(names(patches(server)))}\n"
     assert report in start({})
     required = names(patches(server, kinds=["permission"]))
