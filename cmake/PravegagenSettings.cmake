@@ -33,6 +33,8 @@ target_compile_options(pravegagen_settings INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
   # Copies of a Value share their content, so a reference from a temporary view remains valid while the original exists.
   $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-dangling-reference>
+  # The agent's JAR is a string literal, and longer than the 64 KiB that the standard recommends.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-overlength-strings>
   $<$<COMPILE_LANGUAGE:CXX>:-Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor>
   $<$<BOOL:${PRAVEGAGEN_WERROR}>:-Werror>)
 
