@@ -86,6 +86,8 @@ def add_pool(world, name="bk-2"):
     specs = merged(world.deployment.specs, {BK: None, (BK[0], name): {**world.deployment.specs[BK], "replicas": 3, "rackAwareness": None}})
     if at(specs, PV, "bookkeeperUri"):
         specs = merged(specs, {PV: {"bookkeeperUri": f"{name}-bookie-headless:3181"}})
+    if at(specs, PV, "externalAccess"):  # The neighbor's input lacks our list of clients, and only its bookies are installed.
+        specs = merged(specs, {PV: {"externalAccess": None}})
     world.zookeeper_users += install_neighbor(world, specs, name)
 
 
