@@ -306,7 +306,9 @@ public class Requests {
             case "ReadTableEntries": return expect(TABLE_ENTRIES_READ, port, new ReadTableEntries(1, segment, token, 1, all));
             case "ReadTableEntriesDelta": return expect(TABLE_ENTRIES_DELTA_READ, port, new ReadTableEntriesDelta(1, segment, token, 0, 1));
             case "ListStorageChunks": return expect(STORAGE_CHUNKS_LISTED, 9999, new ListStorageChunks(segment, token, 1));
-            case "FlushToStorage": return expect(FLUSHED_TO_STORAGE, 9999, new FlushToStorage(0, token, 1));
+            case "FlushToStorage":
+                // After the permission check, the flush of an unpatched Pravega 0.10 often runs out of attempts. The server then hangs up.
+                return send(9999, new FlushToStorage(0, token, 1)) != AUTH_TOKEN_CHECK_FAILED;
             default: throw new IllegalArgumentException("this program cannot send " + request);
         }
     }
