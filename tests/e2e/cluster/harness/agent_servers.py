@@ -67,9 +67,9 @@ class Servers:
         self._serve(f"127.0.0.1:{port}", *JVM, "-Dzookeeper.admin.enableServer=false", "-cp", self.store.classpath("zookeeper-3.9"),
                     "org.apache.zookeeper.server.ZooKeeperServerMain", port, self.directory / f"zookeeper-{port}")
 
-    def zookeeper(self, *words):
+    def zookeeper(self, *words, script=""):
         return subprocess.run([*self.inside, *JVM, "-cp", self.store.classpath("zookeeper-3.9"), "org.apache.zookeeper.ZooKeeperMain", *words],
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
+                              input=script, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
 
     @functools.cached_property
     def bookie(self):
@@ -185,8 +185,9 @@ class Cluster:
         return re.findall(r"(?m)^(?:id=.*|Node does not exist)", self.servers.zookeeper("get", f"/pravega/{self.name}/identity"))[0]
 
     def add_znodes(self, path):
-        for part in itertools.accumulate(path.split("/"), lambda parent, name: f"{parent}/{name}"):
-            assert "Created" in self.servers.zookeeper("create", f"/pravega/{self.name}/{part}")
+        parts = ["/pravega", self.name, *path.split("/")]
+        script = "".join(f"create {znode}\n" for znode in itertools.accumulate(parts, lambda parent, name: f"{parent}/{name}"))
+        assert f"Created {'/'.join(parts)}\n" in self.servers.zookeeper(script=script)
 
     def add_container(self):
         self.add_znodes("segmentstore/containers/0")
