@@ -29,7 +29,8 @@ import org.apache.curator.retry.RetryOneTime;
 /**
  * Reads the most recent chunks of long-term storage from the logs of the segment containers, without fencing their writers.
  *
- * A segment container logs a chunk after it has created it, and again a minute before it deletes it. The name ends in a random UUID.
+ * A segment container logs a chunk after it has created it, and again a minute before it deletes it. From Pravega 0.13, it also logs the new
+ * length after each append. The name ends in a random UUID.
  */
 final class LoggedChunks implements AutoCloseable {
     // The type of ChunkMetadata, its version and its only revision precede a length of four bytes, and a name with a length of two bytes.

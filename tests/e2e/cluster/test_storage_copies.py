@@ -6,6 +6,7 @@ import json
 import re
 import shutil
 import subprocess
+import time
 
 import pytest
 from harness.agent_servers import MARKER, Cluster, await_line, finish
@@ -17,6 +18,7 @@ MISMATCH = 65
 LAST_WITHOUT_ENDPOINT = "23aefe45"
 S3_URI = "s3.connect.config.uri"
 OUTDATED = "lacks the chunks that the cluster has written last"
+AWAITS_WRITE = "the next write of the other segment stores must appear"
 ON_BOOKIE = {"pravegaservice.container.count": 2, "pravegaservice.cache.size.max": 64 << 20,
              "writer.read.timeout.milliseconds.min": 10, "pravegaservice.service.listener.host.nameOrIp": "localhost",
              "storage.defrag.inline.enable": "false", "storage.garbage.collection.delay.seconds": 3600,
@@ -31,15 +33,21 @@ def on_bookie(servers, storage, profile="pravega"):
 
 @contextlib.contextmanager
 def running_store(cluster):
-    """Yields a function that lets the segment store write new chunks. The agent leaves this store alone. It stops at the end of the block."""
-    def write():
-        print(file=store.stdin, flush=True)
+    """Yields a function that lets the segment store write. The agent leaves this store alone. It stops at the end of the block."""
+    def write(kind="new chunks"):
+        print(kind, file=store.stdin, flush=True)
         await_line(store, "flushed")
 
     with cluster.program("BusyStore", main="BusyStore") as store:
         write()
         yield write
     assert store.returncode == 0
+
+
+def copy_directory(cluster):
+    directory = cluster.servers.directory
+    shutil.copytree(directory / cluster.name, directory / f"{cluster.name}-copy", dirs_exist_ok=True)
+    return cluster.at(f"{cluster.name}-copy")
 
 
 def start_release(cluster):
@@ -72,7 +80,7 @@ def test_update_records_only_the_endpoint_in_use(servers, first_start):
     """The other segment store is registered throughout, but it writes only after the check has found every logged chunk."""
     def start_before_a_write(changes, code):
         waiting = cluster.launch(changes)
-        await_line(waiting, "the next chunk of the other segment stores must appear")
+        await_line(waiting, AWAITS_WRITE)
         with running_store(cluster):
             return finish(waiting, code)
 
@@ -93,10 +101,7 @@ def test_update_records_only_the_endpoint_in_use(servers, first_start):
 def test_stopped_cluster_moves_only_to_a_complete_copy(servers, storage, profile):
     """On the file system, the segment store has deleted some of the chunks in its log."""
     def copy():
-        if storage == "S3":
-            return {S3_URI: servers.copy_bucket(cluster.name)}
-        shutil.copytree(servers.directory / cluster.name, servers.directory / f"{cluster.name}-copy", dirs_exist_ok=True)
-        return cluster.at(f"{cluster.name}-copy")
+        return {S3_URI: servers.copy_bucket(cluster.name)} if storage == "S3" else copy_directory(cluster)
 
     cluster = on_bookie(servers, storage, profile)
     if storage == "FILESYSTEM":
@@ -109,6 +114,29 @@ def test_stopped_cluster_moves_only_to_a_complete_copy(servers, storage, profile
             wait_until("the chunks are deleted", 60, lambda: " ".join(map(str, (servers.directory / cluster.name).rglob("*-deleted.E-*"))))
     assert OUTDATED in cluster.start(moved, MISMATCH)
     cluster.start(copy())
+
+
+def test_copy_that_lacks_only_an_append_is_outdated(servers):
+    """A file system, HDFS, Azure and ECS extend their chunks. The copy is complete when the first check begins."""
+    def start_before_an_append(changes, code):
+        waiting = cluster.launch(changes)
+        await_line(waiting, AWAITS_WRITE)
+        write("append")
+        return finish(waiting, code)
+
+    def recent_chunks():
+        """The store never stops writing its own metadata, whose chunks are not in the log."""
+        chunks = (file for file in (servers.directory / cluster.name).rglob("*.E-*") if "metadata" not in file.name)
+        return " ".join(chunk.name for chunk in chunks if "-deleted" in chunk.name or chunk.stat().st_mtime > time.time() - 5)
+
+    cluster = on_bookie(servers, "FILESYSTEM")
+    cluster.properties["storage.garbage.collection.delay.seconds"] = 1
+    with running_store(cluster) as write:
+        wait_until("the segment store is idle", 90, recent_chunks)
+        moved = copy_directory(cluster)
+        assert re.search(f"{OUTDATED}, such as .*-kept", start_before_an_append(moved, MISMATCH))
+        assert OUTDATED in cluster.start(moved, MISMATCH)
+        assert "recorded the identity" in start_before_an_append({}, 0)
 
 
 def test_full_volume_does_not_block_an_existing_cluster(servers):

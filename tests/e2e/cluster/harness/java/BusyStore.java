@@ -18,7 +18,8 @@ import org.apache.zookeeper.CreateMode;
 
 /**
  * Runs the segment containers on bookies and on the storage that the system properties select, and registers as a segment store.
- * For each line of its input, it writes, merges, truncates and deletes segments, and then prints "flushed". It stops at the end of the input.
+ * For each line of its input, it writes, merges, truncates and deletes segments, and then prints "flushed". The line "append" only
+ * extends an existing chunk. It stops at the end of the input.
  */
 public class BusyStore {
     static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -30,11 +31,12 @@ public class BusyStore {
         awaitFlush(store, name, BYTES);
     }
 
-    static void awaitFlush(StreamSegmentStore store, String name, int bytes) throws Exception {
+    static void awaitFlush(StreamSegmentStore store, String name, long bytes) throws Exception {
         while (((StreamSegmentInformation) store.getStreamSegmentInfo(name, TIMEOUT).get()).getStorageLength() != bytes) Thread.sleep(20);
     }
 
-    static void work(StreamSegmentStore store) throws Exception {
+    /** Returns the name of a segment that remains. */
+    static String work(StreamSegmentStore store) throws Exception {
         String name = "scope/stream/" + UUID.randomUUID();
         String transaction = name + "#transaction." + "0".repeat(32);
         for (String one : new String[] {name, transaction, name + "-deleted"}) write(store, one);
@@ -43,6 +45,7 @@ public class BusyStore {
         store.truncateStreamSegment(name, BYTES + 1, TIMEOUT).get();
         store.deleteStreamSegment(name + "-deleted", TIMEOUT).get();
         write(store, name + "-kept");
+        return name + "-kept";
     }
 
     public static void main(String[] arguments) {
@@ -58,8 +61,13 @@ public class BusyStore {
             server.initialize();
             zookeeper.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath("/cluster/hosts/busy");
             StreamSegmentStore store = server.createStreamSegmentService();
-            for (Scanner input = new Scanner(System.in); input.hasNextLine(); input.nextLine()) {
-                work(store);
+            String kept = null;
+            for (Scanner input = new Scanner(System.in); input.hasNextLine();) {
+                if (input.nextLine().equals("append")) {
+                    awaitFlush(store, kept, store.append(kept, new ByteArraySegment(new byte[BYTES]), null, TIMEOUT).get());
+                } else {
+                    kept = work(store);
+                }
                 System.out.println("flushed");
             }
         } catch (Exception failure) {
