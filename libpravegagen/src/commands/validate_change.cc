@@ -106,9 +106,10 @@ void report_findings(const std::vector<Source>& sources, const CompileOptions& o
   change::Verdict worst = change::Verdict::not_compared;
   std::set<ClusterName> with_plan_advice;
   for (const change::Finding& finding : findings) {
+    if (finding.code == Code::closed_to_clients) continue;  // Its cure is a field, so the change can still be a plain apply.
     worst = std::max(worst, finding.verdict);
     const bool explains_steps = finding.verdict >= change::Verdict::prefers_plan && finding.code != Code::long_pause;
-    if (explains_steps && finding.code != Code::closed_to_clients) with_plan_advice.insert(finding.cluster);
+    if (explains_steps) with_plan_advice.insert(finding.cluster);
   }
   // An accepted finding means that the change goes through a plan.
   const bool has_plan = std::erase_if(findings, [&](const change::Finding& finding) { return reports.accepts(finding); }) > 0;
