@@ -97,8 +97,7 @@ std::string reason_of(int status) {
     return "Jsonnet evaluation ran out of stack space because an expression or a value is nested too deeply";
   if (signal == SIGABRT) {
     return "the Jsonnet library aborted, as it does if std.parseYaml or std.parseJson cannot read a text; std.parseYaml also fails on "
-           "valid "
-           "YAML, so pass such a text to pravega.render(), or import the output of `pravegagen convert -o json`";
+           "valid YAML, so pass such a text to pravega.render(), or import the output of `pravegagen convert -o json`";
   }
   return "Jsonnet evaluation exceeded the memory limit of " + std::to_string(kMostMebibytes) + " MiB";
 }

@@ -16,13 +16,6 @@ namespace {
 constexpr std::string_view kJobCaDirectory = "/etc/pravega-ca";
 constexpr std::string_view kJobCaFile = "ca.crt";
 
-const Value* item_with(const Value& list, std::string_view field, std::string_view value) {
-  for (const Value& item : items(list)) {
-    if (item.text_at(field) == value) return &item;
-  }
-  return nullptr;
-}
-
 // The Secret with the CA usually has a private key too, so the Job's volume has only the one key. Returns nothing for other volumes.
 std::optional<Value> volume_with_one_key(const Value& volume, std::string_view file) {
   const Value::List sources = volume.find("projected") != nullptr ? items(at(volume, {"projected", "sources"})) : Value::List{volume};
@@ -37,12 +30,6 @@ std::optional<Value> volume_with_one_key(const Value& volume, std::string_view f
     return Value::map({{is_secret ? "secret" : "configMap", Value::map({{"items", keys}, {is_secret ? "secretName" : "name", name}})}});
   }
   return std::nullopt;
-}
-
-void append_item(Value& owner, std::string_view list, Value item) {
-  Value::List all = items(at(owner, list));
-  all.push_back(std::move(item));
-  owner.set(list, std::move(all));
 }
 
 }  // namespace

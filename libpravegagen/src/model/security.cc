@@ -27,15 +27,6 @@ std::vector<Value*> all_containers(Value& pod) {
   return out;
 }
 
-void append_item(Value& object, std::string_view list, Value item) {
-  if (!at(object, list).is_list()) object.set(list, Value(Value::List()));
-  object.find(list)->push_back(std::move(item));
-}
-
-bool has_item_with(const Value& list, std::string_view key, std::string_view text) {
-  return std::ranges::any_of(items(list), [&](const Value& item) { return item.text_at(key) == text; });
-}
-
 }  // namespace
 
 Value pod_context_without_volumes(const Platform& platform) {
@@ -79,15 +70,14 @@ void make_root_read_only(Value& pod) {
 
 std::string mount_tmp(const std::vector<std::string_view>& containers, Value& pod) {
   std::string volume = "tmp";
-  while (has_item_with(at(pod, "volumes"), "name", volume)) volume.insert(0, "own-");
+  while (item_with(at(pod, "volumes"), "name", volume) != nullptr) volume.insert(0, "own-");
   bool is_needed = false;
   for (Value* container : all_containers(pod)) {
     const std::string name(container->text_at("name"));
     const Value& mounts = at(*container, "volumeMounts");
-    if (at(*container, {"securityContext", "readOnlyRootFilesystem"}) != Value(true) || std::ranges::count(containers, name) == 0 ||
-        has_item_with(mounts, "mountPath", "/tmp") || has_item_with(mounts, "mountPath", "/tmp/")) {
-      continue;
-    }
+    const bool is_read_only = at(*container, {"securityContext", "readOnlyRootFilesystem"}) == Value(true);
+    const bool has_tmp = item_with(mounts, "mountPath", "/tmp") != nullptr || item_with(mounts, "mountPath", "/tmp/") != nullptr;
+    if (!is_read_only || has_tmp || std::ranges::count(containers, name) == 0) continue;
     // Two JVMs with the same PID must not share /tmp, because they would map the same hsperfdata file.
     Value mount = Value::map({{"mountPath", "/tmp"}, {"name", volume}});
     if (name != containers.front()) mount.set("subPath", name);

@@ -263,13 +263,9 @@ ComparedObject metadata_job(const ClusterMetadata& metadata, const ComparedObjec
       platform);
   if (witness == nullptr) return job;
   Value& pod = *member_at(job.tree, "spec.template.spec");
-  const auto append = [](Value& object, std::string_view list, Value item) {
-    Value::List all = items(at(object, list));
-    all.push_back(std::move(item));
-    object.set(list, std::move(all));
-  };
-  append(pod, "volumes", Value::map({{"configMap", Value::map({{"name", witness->name}, {"optional", true}})}, {"name", "witness"}}));
-  append(pod.find("containers")->items().front(), "volumeMounts", Value::map({{"mountPath", "/etc/pravega-witness"}, {"name", "witness"}}));
+  append_item(pod, "volumes", Value::map({{"configMap", Value::map({{"name", witness->name}, {"optional", true}})}, {"name", "witness"}}));
+  append_item(pod.find("containers")->items().front(), "volumeMounts",
+              Value::map({{"mountPath", "/etc/pravega-witness"}, {"name", "witness"}}));
   return job;
 }
 

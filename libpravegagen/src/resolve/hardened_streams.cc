@@ -9,6 +9,7 @@
 #include "resolve/hardened_pravega.h"
 #include "resources/object_names.h"
 #include "resources/spec_access.h"
+#include "settings/container.h"
 #include "text/trim.h"
 
 namespace pvg::hardened {
@@ -17,7 +18,6 @@ namespace {
 
 constexpr std::string_view kClientPropertyPrefix = "pravega.client.auth.";
 constexpr std::string_view kClientVariablePrefix = "pravega_client_auth_";
-constexpr std::string_view kSecretReference = "Secret/";  // It starts a reference of the form Secret/NAME[KEY].
 
 constexpr std::string_view kApplyStreamsScript =
 #include "shell/streams-apply.sh.inc"
@@ -41,13 +41,10 @@ std::vector<SecretProperty> client_properties(const UserSettings& user, const Wo
     if (!setting.name.starts_with(kClientPropertyPrefix)) continue;
     // Only JAVA_TOOL_OPTIONS comes before the values from Secrets.
     const auto place = setting.origin.key == "JAVA_TOOL_OPTIONS" ? out.begin() : out.end();
-    const std::string& source = setting.reference;
-    const std::size_t key = source.find('[');
     if (setting.known && !is_inline_secret(setting.name, setting.value)) {
       out.insert(place, {setting.name, "", "", setting.value});
-    } else if (source.starts_with(kSecretReference) && source.ends_with(']')) {
-      const std::size_t name = kSecretReference.size();
-      out.insert(place, {setting.name, source.substr(name, key - name), source.substr(key + 1, source.size() - key - 2)});
+    } else if (const auto source = effective::secret_key_of(setting)) {
+      out.insert(place, {setting.name, source->secret, source->key});
     }
   }
   return out;

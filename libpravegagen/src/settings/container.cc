@@ -126,13 +126,6 @@ Setting take_reference(std::string_view& text) {
   return out;
 }
 
-const Value* named_item(const Value& list, std::string_view name) {
-  for (const Value& item : items(list)) {
-    if (item.text_at("name") == name) return &item;
-  }
-  return nullptr;
-}
-
 }  // namespace
 
 const Setting* find_setting(const std::vector<Setting>& sorted, std::string_view name) {
@@ -171,6 +164,15 @@ std::vector<Setting> environment_of(const Value& container, const FindObject& fi
     put_variable(out, std::move(*variable));
   }
   return out;
+}
+
+std::optional<SecretKey> secret_key_of(const Setting& setting) {
+  const std::string prefix = concat({kSecretKind, "/"});
+  std::string_view rest = setting.reference;
+  if (!rest.starts_with(prefix) || !rest.ends_with(']')) return std::nullopt;
+  rest = rest.substr(prefix.size(), rest.size() - prefix.size() - 1);
+  const std::size_t bracket = rest.find('[');
+  return SecretKey{std::string(rest.substr(0, bracket)), std::string(rest.substr(bracket + 1))};
 }
 
 std::vector<Setting> arguments_in(const Setting& variable, Splitting splitting, const std::vector<Setting>& environment) {
@@ -239,7 +241,7 @@ Volume with_source(Volume mounted, const Value& workload) {
     if (const std::optional<Quantity> size = quantity_of(storage_request(at(claim, "spec")))) out.bytes = size->value();
     return out;
   }
-  const Value* volume = named_item(at(workload, {"spec", "template", "spec", "volumes"}), out.name);
+  const Value* volume = item_with(at(workload, {"spec", "template", "spec", "volumes"}), "name", out.name);
   out.kind = volume == nullptr ? Volume::Kind::other : Volume::Kind::empty_dir;  // Kubernetes defaults a volume without a source.
   if (volume == nullptr) return out;
   for (const Member& source : members(*volume)) {
@@ -261,7 +263,7 @@ Volume with_source(Volume mounted, const Value& workload) {
 
 Setting mounted_file(const ServerConfig& server, std::string_view path, const FindObject& find) {
   const Volume mount = Mounts(*server.container).at_path(path);
-  const Value* volume = named_item(at(*server.pod, "volumes"), mount.name);
+  const Value* volume = item_with(at(*server.pod, "volumes"), "name", mount.name);
   const bool is_secret = volume != nullptr && volume->find("secret") != nullptr;
   const Value* source = volume == nullptr ? nullptr : volume->find(is_secret ? "secret" : "configMap");
   if (source == nullptr) return unknown_value(concat({"file", path}));

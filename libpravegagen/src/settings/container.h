@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,14 @@ namespace pvg::effective {
 
 // Returns the variables of the container, sorted by name. Appends the envFrom sources that are not available to `unread`.
 [[nodiscard]] std::vector<Setting> environment_of(const Value& container, const FindObject& find, std::vector<std::string>& unread);
+
+struct SecretKey {
+  std::string secret;
+  std::string key;
+};
+
+// Returns the source of a setting whose entire value is one key of a Secret.
+[[nodiscard]] std::optional<SecretKey> secret_key_of(const Setting& setting);
 
 enum class Splitting : std::uint8_t {
   words,       // An unquoted shell variable, which is split at white space.

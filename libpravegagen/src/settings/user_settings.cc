@@ -35,10 +35,8 @@ Value list_or_empty(const std::optional<Value>& list) { return {items(value_or_e
 
 const Value& server_patch(const Value& pod_template, Component component) {
   static const Value kNoPatch;
-  for (const Value& container : items(at(pod_template, {"spec", "containers"}))) {
-    if (container.text_at("name") == row_of(component).container) return container;
-  }
-  return kNoPatch;
+  const Value* found = item_with(at(pod_template, {"spec", "containers"}), "name", row_of(component).container);
+  return found == nullptr ? kNoPatch : *found;
 }
 
 UserSettings::UserSettings(const PravegaResource& resource, Component server) : options_(options_of(resource)) {

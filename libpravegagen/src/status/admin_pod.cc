@@ -31,12 +31,6 @@ constexpr std::string_view kJavaWrapper =
 constexpr std::string_view kDirectory = "/etc/pravega-admin";
 constexpr std::string_view kVolume = "pravega-admin";
 
-void append(Value& object, std::string_view key, Value item) {
-  Value::List list = items(at(object, key));
-  list.push_back(std::move(item));
-  object.set(key, std::move(list));
-}
-
 // The project's own image does not contain the CLI.
 std::string image_with_cli(const Value& server, const Platform& platform) {
   const std::string image(server.text_at("image"));
@@ -54,10 +48,10 @@ Value admin_container(const Value& server, const std::string& rest_url, const Pl
                   {"volumeMounts", items(at(server, "volumeMounts"))},
                   {"readinessProbe", Value::map({{"exec", is_ready}, {"periodSeconds", std::int32_t{2}}})}});
   erase_if(out.find("env")->items(), [](const Value& one) { return one.text_at("name") == "JAVA_HOME"; });
-  append(out, "env", Value::map({{"name", "JAVA_HOME"}, {"value", kDirectory}}));
-  append(out, "env", Value::map({{"name", "CONTROLLER_REST_URL"}, {"value", rest_url}}));
-  append(out, "env", Value::map({{"name", "PRAVEGA_ADMIN_OPTS"}, {"value", concat({"@", kDirectory, "/options"})}}));
-  append(out, "volumeMounts", Value::map({{"mountPath", kDirectory}, {"name", kVolume}}));
+  append_item(out, "env", Value::map({{"name", "JAVA_HOME"}, {"value", kDirectory}}));
+  append_item(out, "env", Value::map({{"name", "CONTROLLER_REST_URL"}, {"value", rest_url}}));
+  append_item(out, "env", Value::map({{"name", "PRAVEGA_ADMIN_OPTS"}, {"value", concat({"@", kDirectory, "/options"})}}));
+  append_item(out, "volumeMounts", Value::map({{"mountPath", kDirectory}, {"name", kVolume}}));
   return out;
 }
 
@@ -140,7 +134,7 @@ Value admin_pod(std::string_view cluster, const ComparedObject& stores, const Wo
   Value& spec = object_at(pod, "spec");
   object_at(spec, "affinity").set("podAffinity", near_segment_stores(stores.tree));
   if (image_with_cli(*server, platform) != server->text_at("image")) placement::prefer_amd64(object_at(spec, "affinity"));
-  append(spec, "volumes", Value::map({{"emptyDir", Value::map({{"medium", "Memory"}})}, {"name", kVolume}}));
+  append_item(spec, "volumes", Value::map({{"emptyDir", Value::map({{"medium", "Memory"}})}, {"name", kVolume}}));
   remove_agent(spec);
   remove_unused_secrets(model, spec);
   reduce_to_client(stores, spec);

@@ -215,6 +215,18 @@ const Value::List& items(const Value& value) {
   return value.is_list() ? value.items() : kNone;
 }
 
+const Value* item_with(const Value& list, std::string_view field, std::string_view text) {
+  for (const Value& item : items(list)) {
+    if (item.text_at(field) == text) return &item;
+  }
+  return nullptr;
+}
+
+void append_item(Value& object, std::string_view list, Value item) {
+  if (!at(object, list).is_list()) object.set(list, Value(Value::List()));
+  object.find(list)->push_back(std::move(item));
+}
+
 const Value::Map& members(const Value& value) {
   static const Value::Map kNone;
   return value.is_map() ? value.members() : kNone;

@@ -181,4 +181,9 @@ enum class Point : std::uint8_t { value, key };
 [[nodiscard]] const Value::List& items(const Value& value);
 [[nodiscard]] const Value::Map& members(const Value& value);
 
+// Returns the first item whose field has this text, or nullptr.
+[[nodiscard]] const Value* item_with(const Value& list, std::string_view field, std::string_view text);
+// Appends to a list that is a member of the object, and creates that list if it is missing.
+void append_item(Value& object, std::string_view list, Value item);
+
 }  // namespace pvg
