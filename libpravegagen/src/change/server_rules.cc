@@ -134,6 +134,7 @@ class ServerRules {
           versions.push_back(parse_image(container.text_at("image")).tag);
           is_known = is_known || versions.back() != versions.front() ||
                      at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) != at(current->tree, {"status", "updateRevision"});
+          break;  // A later container with the name of a server is a sidecar.
         }
       }
       for (const std::string& version : versions) {

@@ -10,6 +10,7 @@
 #include "model/server_jar.h"
 #include "resources/object_names.h"
 #include "settings/container.h"
+#include "settings/user_settings.h"
 #include "text/trim.h"
 
 namespace pvg::effective {
@@ -183,10 +184,8 @@ const Value* mention_of_agent(const Value& value) {
 }
 
 // Returns the part of the resource that most likely causes a problem with this field of the container, or nullptr if no part can.
-const Value* likely_agent_cause(const ServerInput& input, std::string_view field) {
-  for (const Value& container : items(at(input.pod_template, {"spec", "containers"}))) {
-    if (is_server_container(container.text_at("name")) && container.find(field) != nullptr) return container.find(field);
-  }
+const Value* likely_agent_cause(const ServerInput& input, Component component, std::string_view field) {
+  if (const Value* patched = server_patch(input.pod_template, component).find(field)) return patched;
   if (field == "env" && !input.env.empty()) return &input.env;
   if (const Value* mention = mention_of_agent(at(input.document.root, "spec"))) return mention;
   return input.pod_template.empty() ? nullptr : &input.pod_template;
@@ -208,11 +207,11 @@ void check_agents(const RunFacts& run, const Graph& graph, const RenderedServers
   for (const PravegaResource& resource : run.program.pravega) {
     for (const Component component : {Component::controller, Component::segment_store}) {
       const ServerInput input = server_input(*resource.document, component);
-      if (before_overlays == nullptr && likely_agent_cause(input, "env") == nullptr) continue;
+      if (before_overlays == nullptr && likely_agent_cause(input, component, "env") == nullptr) continue;
       for (const Node* workload : servers.workloads_of(resource.document, component)) {
         std::optional<MissingAgent> missing = AgentSearch(*workload, config_maps).find_problem();
         if (!missing) continue;
-        Cause cause{Cause::Route::field, resource.document, likely_agent_cause(input, missing->field)};
+        Cause cause{Cause::Route::field, resource.document, likely_agent_cause(input, component, missing->field)};
         if (cause.node == nullptr) cause.node = &resource.document->root;
         if (before_overlays != nullptr && !has_agent_problem(*before_overlays, *workload)) {
           cause = {Cause::Route::overlay, nullptr, nullptr,

@@ -145,17 +145,18 @@ struct SettingRules {
               "remove this option; to enable TLS, set controllerSecret and segmentStoreSecret in spec.tls.static");
   }
 
-  // The Services are rendered from `options`, and the rule listener_port checks that route. An overlay can change the Services too.
+  // The rule listener_port checks `options`. In operator mode, the Services follow only that route. An overlay can change the Services too.
   void listener_port() const {
     const ActiveProperty* port = given(kSegmentStorePortOption);
     if (port == nullptr || (port->cause.route == Cause::Route::option && port->setting->found.alias == nullptr)) return;
     const auto port_in = [](std::string_view text) { return segment_store_port({{kSegmentStorePortOption, text}}); };
     const std::optional<std::int32_t> number = port_in(port->setting->value);
     const std::string_view written = server.input.options.text_at(kSegmentStorePortOption);
+    const bool is_served = server.is_hardened() || port->cause.route == Cause::Route::overlay ||
+                           number == (written.empty() ? kDefaultSegmentStorePort : port_in(written));
     if (!number && port->setting->found.alias == nullptr) {
       report_at(*port, Severity::error, Code::bad_port, "must be an integer from 1 to 65535", "");
-    } else if (number && number != (written.empty() ? kDefaultSegmentStorePort : port_in(written)) &&
-               port->cause.route != Cause::Route::overlay) {
+    } else if (number && !is_served) {
       forbid(*port,
              "the Services use the listener port from spec.pravega.options, so with this port the segment stores would be unreachable",
              concat({"set ", kSegmentStorePortOption, " in spec.pravega.options instead"}));

@@ -49,7 +49,7 @@ FilesModel add_agent(const PravegaResource& resource, Component component, Workl
   bool has_agent = add_agent_to_own_options(env);
   if (at(workload.pod_patch, {"spec", "containers"}).is_list()) {
     for (Value& container : workload.pod_patch.find("spec")->find("containers")->items()) {
-      const bool sets_variables = is_server_container(container.text_at("name")) && at(container, "env").is_list();
+      const bool sets_variables = container.text_at("name") == row_of(component).container && at(container, "env").is_list();
       if (sets_variables && add_agent_to_own_options(container.find("env")->items())) has_agent = true;
     }
   }

@@ -49,6 +49,13 @@ std::string wait_for(const PravegaResource& resource, const PravegaLinks& links)
   return service + "." + bookies.namespace_ + ".svc:" + std::to_string(kBookiePort);
 }
 
+// The rules report a port that is not valid.
+std::int32_t used_listener_port(const UserSettings& user) {
+  const UserSettings::Setting* own = user.overriding(kSegmentStorePortOption, std::to_string(kDefaultSegmentStorePort));
+  if (own == nullptr) return kDefaultSegmentStorePort;
+  return segment_store_port({{kSegmentStorePortOption, own->value}}).value_or(kDefaultSegmentStorePort);
+}
+
 TextMap segment_store_data(const PravegaResource& resource, const PravegaLinks& links, const memory::Plan& plan, const TextList& jvm,
                            TextMap options) {
   options.emplace(kSegmentStorePortOption, std::to_string(kDefaultSegmentStorePort));
@@ -152,7 +159,7 @@ SegmentStoreModel harden_segment_store(const PravegaResource& resource, const Pr
   const PravegaSpec& pravega = value_or_empty(spec.pravega);
   const UserSettings user(resource, Component::segment_store);
   SegmentStoreModel model;
-  model.port = segment_store_port(value_or_empty(pravega.options)).value_or(0);
+  model.port = used_listener_port(user);
   WorkloadModel& workload = model.workload;
   workload.name = names::segment_store_set(resource.name, value_or_empty(pravega.segment_store_sts_name_suffix));
   workload.namespace_ = resource.namespace_;

@@ -40,7 +40,7 @@ std::string version_of(const PodView& pod) {
   for (const Value& container : pod.containers()) {
     const std::string_view tag = split_image(container.text_at("image")).tag;
     if (first.empty()) first = tag;
-    if (is_server_container(container.text_at("name"))) server = tag;
+    if (server.empty() && is_server_container(container.text_at("name"))) server = tag;
   }
   return server.empty() ? first : server;
 }

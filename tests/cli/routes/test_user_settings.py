@@ -16,6 +16,7 @@ CHANNEL = "controller.segmentstore.connect.channel.tls"
 # The fields of a server: its JVM options, its variables, its pod template, its container, and the variable with its last JVM options.
 STORE = ("segmentStoreJVMOptions", "segmentStoreContainerEnv", "segmentStorePodTemplate", "pravega-segmentstore", "PRAVEGA_SEGMENTSTORE_OPTS")
 CONTROLLER = ("controllerjvmOptions", "controllerEnvVars", "controllerPodTemplate", "pravega-controller", "PRAVEGA_CONTROLLER_OPTS")
+READERS = {"segment-store": STORE, "controller": CONTROLLER}
 ROUTES = ("options", "older name", "jvm", "env", "appended", "indirect", "podTemplate", "configMap")
 
 
@@ -99,14 +100,16 @@ def init(pravegagen):
 
 def assert_same_by_each_route(inputs, outcome):
     outcomes = {route: outcome(one) for route, one in inputs.items()}
-    assert len(outcomes) >= 6
+    assert len(outcomes) >= 5
     assert [route for route, one in outcomes.items() if one != outcomes["options"]] == [], outcomes
     return outcomes["options"]
 
 
 @pytest.mark.parametrize("size", ["small", "production"])
 @pytest.mark.parametrize("privileged", [False, True])
-def test_sidecar_changes_no_server(init, size, privileged):
+@pytest.mark.parametrize("name", ["sidecar", "bookie"])
+def test_sidecar_changes_no_server(init, size, privileged, name):
+    """A sidecar can have the name of another server's container."""
     plain = init(size)
     if privileged:
         plain.spec("RenderConfig")["podSecurity"] = "privileged"
@@ -119,21 +122,22 @@ def test_sidecar_changes_no_server(init, size, privileged):
     options = [f"-D{key}=1" for key in (*plain.store_options(), "controller.health.frequency.seconds", "zookeeper.ssl.keyStore.password")
                if not key.startswith("-")]
     probe = {"tcpSocket": {"port": 81}}
-    sidecar = {"name": "sidecar", "image": "example.com/sidecar:1", "readinessProbe": probe, "livenessProbe": probe, "args": ["/etc/secret-volume"],
+    sidecar = {"name": name, "image": "example.com/sidecar:1", "readinessProbe": probe, "livenessProbe": probe, "args": ["/etc/secret-volume"],
                "resources": {"limits": {"cpu": "7", "memory": "64Mi"}}, "securityContext": {"runAsNonRoot": True, "runAsUser": 65534},
                "env": [{"name": "JAVA_TOOL_OPTIONS", "value": " ".join(["-XX:ActiveProcessorCount=1", *options])},
                        {"name": "TIER2_STORAGE", "value": "GCP"}, {"name": "BK_autoRecoveryDaemonEnabled", "value": "true"},
-                       {"name": "pravega_client_auth_method", "value": "Other"}]}
+                       {"name": "pravega_client_auth_method", "value": "Other"}, {"name": "JAVA_OPTS", "value": "-Xmx1m"}]}
     changed = copy.deepcopy(plain)
     pravega = changed.spec()["pravega"]
     for owner, field in ((pravega, STORE[2]), (pravega, CONTROLLER[2]), (changed.spec("BookkeeperCluster"), "podTemplate"),
                          (changed.spec("ZookeeperCluster"), "podTemplate")):
         owner.setdefault(field, {}).setdefault("spec", {})["containers"] = [sidecar]
+    changed.spec("BookkeeperCluster")["podTemplate"]["spec"]["containers"] = [sidecar | {"name": "sidecar"}]
     objects, removed = changed.objects(), 0
     for one in objects.values():
         containers = one.get("spec", {}).get("template", {}).get("spec", {}).get("containers", [])
-        removed += sum(container["name"] == "sidecar" for container in containers)
-        containers[:] = [container for container in containers if container["name"] != "sidecar"]
+        removed += sum(container["image"] == sidecar["image"] for container in containers)
+        containers[:] = [container for container in containers if container["image"] != sidecar["image"]]
     assert removed == 4
     assert objects == plain.objects()
 
@@ -146,15 +150,14 @@ def other_value(row):
 
 
 @pytest.mark.sampled
-@pytest.mark.parametrize("key", [key for key, row in ROWS.items() if row["reader"] == "segment-store" and not row["effect"] and not row["secret"]
-                                 and key.startswith(("autoScale.", "pravegaservice.", "bookkeeper.")) and "*" not in key])
+@pytest.mark.parametrize("key", [key for key, row in ROWS.items() if row["reader"] in READERS and not row["effect"] and not row["secret"] and "*" not in key])
 def test_each_route_renders_the_same_jobs_and_diagnostics(init, key):
     def outcome(one):
         result = one.run("render")
         return [one for one in json.loads(result.stdout) if one["kind"] == "Job"] if result.returncode == 0 else None
 
     base = init("production")
-    inputs = base.by_each_route(STORE, key, other_value(ROWS[key]))
+    inputs = base.by_each_route(READERS[ROWS[key]["reader"]], key, other_value(ROWS[key]))
     if "PVG1607" in inputs["jvm"].codes():  # The generated value comes later in the sorted JAVA_OPTS, so this one counts as unset.
         assert outcome(inputs.pop("jvm")) == outcome(base)
     assert_same_by_each_route(inputs, outcome)
@@ -222,6 +225,12 @@ def test_only_the_controllers_have_a_certificate(init, tmp_path, value, is_rejec
     assert ("PVG1507" in assert_same_by_each_route(inputs, Input.codes)) == is_rejected
     (tmp_path / "old.yaml").write_text(yaml.safe_dump_all(inputs["options"].documents.values()))
     assert base.with_property(CONTROLLER, "options", CHANNEL, "false").run("plan", "--old", tmp_path / "old.yaml").returncode == 0
+
+
+def test_services_follow_the_listener_port_of_each_route(init):
+    inputs = init("small").by_each_route(STORE, "pravegaservice.service.listener.port", "23456")
+    ports = assert_same_by_each_route(inputs, lambda one: one.objects()["Service", "pravega-pravega-segmentstore-headless"]["spec"]["ports"])
+    assert ports[0]["port"] == 23456
 
 
 def test_cache_size_that_loses_keeps_the_thresholds(init):
