@@ -56,15 +56,16 @@ def install_latest(site: Deployment, settings: Settings) -> str:
 
 @contextlib.contextmanager
 def updated(site: Deployment) -> Iterator[None]:
-    """The block must replace every segment store, and give the cluster its identity."""
+    """The block must replace every segment store, and keep the cluster's identity."""
     writer = slow_writer(site)
     old_stores = site.uids("pods", STORE)
-    check_equal("the released cluster has no identity", recorded_identity(site), {})
+    identity = recorded_identity(site)
+    require("pravegaservice.container.count" in identity, "the release has recorded no identity")
     with timed("updated"):
         yield
         site.wait(900)
     require(not old_stores & site.uids("pods"), "a segment store was not replaced")
-    require("pravegaservice.container.count" in recorded_identity(site), "the update has recorded no identity")
+    require(identity.items() <= recorded_identity(site).items(), "the update has changed the identity")
     report(summary(writer.stop()))
 
 
