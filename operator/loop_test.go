@@ -126,10 +126,11 @@ func TestLoopOnUpstreamObjects(t *testing.T) {
 		t.Errorf("operator mode performed %v", writes)
 	}
 
-	// The recorded cluster runs as root, and hardened mode would move the ledgers of its bookies.
+	// The recorded cluster runs as root and admits every client, and hardened mode would move the ledgers of its bookies.
+	settings := []string{"RenderConfig.spec.podSecurity=privileged", "RenderConfig.spec.networkPolicy.clients=[{podSelector: {}}]"}
 	for isBlocked, options := range map[bool]pravegagen.Options{
 		true:  {Mode: pravegagen.ModeHardened},
-		false: {Mode: pravegagen.ModeHardened, Settings: []string{"RenderConfig.spec.podSecurity=privileged"}, Accept: []string{"PVG1903=StatefulSet/bookkeeper-bookie"}},
+		false: {Mode: pravegagen.ModeHardened, Settings: settings, Accept: []string{"PVG1903=StatefulSet/bookkeeper-bookie"}},
 	} {
 		var want pravegagen.Stages
 		must(0, must(pravegagen.Plan(s.snapshot(), pravegagen.StateLive, loop.Inputs, options, pravegagen.FormatJSON)).Decode(&want))
