@@ -87,6 +87,7 @@ nav:
       - Lint rules: lint.md
       - Mode differences: modes.md
       - Performance: performance.md
+      - Security: SECURITY.md
       - Changelog: CHANGELOG.md
   - Developer guide:
       - C and C++: embedding.md
