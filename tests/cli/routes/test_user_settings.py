@@ -98,9 +98,9 @@ def init(pravegagen):
     return lambda size: Input(pravegagen, texts[size])
 
 
-def assert_same_by_each_route(inputs, outcome):
+def assert_same_by_each_route(inputs, outcome, least_routes=6):
     outcomes = {route: outcome(one) for route, one in inputs.items()}
-    assert len(outcomes) >= 5
+    assert len(outcomes) >= least_routes
     assert [route for route, one in outcomes.items() if one != outcomes["options"]] == [], outcomes
     return outcomes["options"]
 
@@ -157,11 +157,13 @@ def test_each_route_renders_the_same_jobs_and_diagnostics(init, key):
         return [one for one in json.loads(result.stdout) if one["kind"] == "Job"] if result.returncode == 0 else None
 
     base = init("production")
-    inputs = base.by_each_route(READERS[ROWS[key]["reader"]], key, other_value(ROWS[key]))
+    server = READERS[ROWS[key]["reader"]]
+    least_routes = 5 if server == CONTROLLER else 6  # A controller has no ConfigMap of variables.
+    inputs = base.by_each_route(server, key, other_value(ROWS[key]))
     if "PVG1607" in inputs["jvm"].codes():  # The generated value comes later in the sorted JAVA_OPTS, so this one counts as unset.
         assert outcome(inputs.pop("jvm")) == outcome(base)
-    assert_same_by_each_route(inputs, outcome)
-    assert_same_by_each_route(inputs, Input.codes)
+    assert_same_by_each_route(inputs, outcome, least_routes)
+    assert_same_by_each_route(inputs, Input.codes, least_routes)
 
 
 def test_job_trusts_the_file_that_the_stores_trust(init):
