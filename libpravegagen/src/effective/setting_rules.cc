@@ -163,6 +163,25 @@ struct SettingRules {
     }
   }
 
+  // The REST API and the admin gateway exist since Pravega 0.10.
+  void distinct_ports() const {
+    if (config.release && *config.release < release_number(10)) return;
+    std::vector<std::string> keys = {std::string(kSegmentStorePortOption)};
+    for (const std::string listener : {"pravegaservice.admin.gateway", "pravegaservice.rest.listener"}) {
+      if (!config.is_enabled(listener + ".enable")) continue;
+      const std::string key = listener + ".port";
+      const std::optional<std::int32_t> port = parse_port(config.text(key));
+      for (const std::string& earlier : keys) {
+        if (!port || parse_port(config.text(earlier)) != port) continue;
+        const auto [culprit, other] = given(earlier) != nullptr ? std::pair(earlier, key) : std::pair(key, earlier);
+        if (given(culprit) == nullptr) continue;
+        return report_at(*given(culprit), server.harm(), Code::bad_port,
+                         "the segment store also listens on this port for " + other + ", so it would not start", "use another port");
+      }
+      keys.push_back(key);
+    }
+  }
+
   // Pravega 0.13 removed this layout, and the bindings for S3, Azure and Google Cloud Storage never had it.
   void storage_layout() const {
     const ActiveProperty* layout = given(kStorageLayoutOption);
@@ -183,7 +202,7 @@ constexpr std::pair<Component, Rule> kSettingRules[] = {
     {Component::bookie, &SettingRules::bookie_metrics},        {Component::controller, &SettingRules::pravega_metrics},
     {Component::controller, &SettingRules::pravega_tls},       {Component::segment_store, &SettingRules::pravega_metrics},
     {Component::segment_store, &SettingRules::pravega_tls},    {Component::segment_store, &SettingRules::listener_port},
-    {Component::segment_store, &SettingRules::storage_layout},
+    {Component::segment_store, &SettingRules::distinct_ports}, {Component::segment_store, &SettingRules::storage_layout},
 };
 
 }  // namespace

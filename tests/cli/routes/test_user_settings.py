@@ -235,6 +235,15 @@ def test_services_follow_the_listener_port_of_each_route(init):
     assert ports[0]["port"] == 23456
 
 
+@pytest.mark.parametrize(("has_gateway", "key", "port", "is_rejected"), [
+    (False, "service.listener", "6061", True), (False, "service.listener", "9999", False), (True, "service.listener", "9999", True),
+    (True, "admin.gateway", "12345", True), (True, "admin.gateway", "6061", True), (False, "admin.gateway", "6061", False)])
+def test_segment_store_ports_must_differ(init, has_gateway, key, port, is_rejected):
+    base = init("small").with_property(STORE, "options", "pravegaservice.admin.gateway.enable", str(has_gateway).lower())
+    inputs = base.by_each_route(STORE, f"pravegaservice.{key}.port", port)
+    assert ("PVG1308" in assert_same_by_each_route(inputs, Input.codes)) == is_rejected
+
+
 def test_cache_size_that_loses_keeps_the_thresholds(init):
     base, size, most = init("small"), "pravegaservice.cache.size.max", "pravegaservice.cache.utilization.percent.max"
     assert most in base.store_options()
