@@ -129,13 +129,11 @@ class ServerRules {
         is_known = true;
       }
       for (const ComparedObject* pod : workload_pods(*workload, comparison_.old_context)) {
-        for (const Value& container : items(at(pod->tree, {"spec", "containers"}))) {
-          if (!is_server_container(container.text_at("name"))) continue;
-          versions.push_back(parse_image(container.text_at("image")).tag);
-          is_known = is_known || versions.back() != versions.front() ||
-                     at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) != at(current->tree, {"status", "updateRevision"});
-          break;  // A later container with the name of a server is a sidecar.
-        }
+        const Value* container = effective::pod_server_container(pod->tree);
+        if (container == nullptr) continue;
+        versions.push_back(parse_image(container->text_at("image")).tag);
+        is_known = is_known || versions.back() != versions.front() ||
+                   at(pod->tree, {"metadata", "labels", "controller-revision-hash"}) != at(current->tree, {"status", "updateRevision"});
       }
       for (const std::string& version : versions) {
         if (!is_known || !normalize_version(version)) return {};

@@ -178,12 +178,14 @@ void describe_pravega(const Value& workload, std::string_view namespace_, const 
 
 }  // namespace
 
-const Value* server_container(const Value& workload) {
-  for (const Value& container : items(at(workload, {"spec", "template", "spec", "containers"}))) {
+const Value* pod_server_container(const Value& pod) {
+  for (const Value& container : items(at(pod, {"spec", "containers"}))) {
     if (is_server_container(container.text_at("name"))) return &container;
   }
   return nullptr;
 }
+
+const Value* server_container(const Value& workload) { return pod_server_container(at(workload, {"spec", "template"})); }
 
 bool has_agent(const Value& pod_spec) {
   const auto is_agent = [](const Value& volume) { return volume.text_at("name") == server_jar::kVolume; };

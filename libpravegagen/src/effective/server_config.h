@@ -10,6 +10,9 @@
 
 namespace pvg::effective {
 
+// Returns the first container of a pod or a pod template that runs one of the four servers, or nullptr. A later one is a sidecar.
+[[nodiscard]] const Value* pod_server_container(const Value& pod);
+
 // Returns the container of a StatefulSet or Deployment that runs one of the four servers, or nullptr.
 [[nodiscard]] const Value* server_container(const Value& workload);
 

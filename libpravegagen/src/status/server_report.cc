@@ -8,6 +8,7 @@
 
 #include "change/servers.h"
 #include "compare/object_shapes.h"
+#include "effective/server_config.h"
 #include "health/segment_store_log.h"
 #include "live/views.h"
 #include "model/scripts.h"
@@ -218,8 +219,9 @@ void observe_server_report(const Value& report, ObservedObject& pod) {
 }  // namespace
 
 Value last_server_exit(const Value& pod) {
+  const Value* server = effective::pod_server_container(pod);
   for (const Value& container : items(at(pod, {"status", "containerStatuses"}))) {
-    if (!is_server_container(container.text_at("name"))) continue;
+    if (server == nullptr || container.text_at("name") != server->text_at("name")) continue;
     return at(container, {at(container, {"state", "terminated"}).is_null() ? "lastState" : "state", "terminated"});
   }
   return {};
