@@ -97,21 +97,12 @@ std::string Session::run(std::string_view namespace_, const Words& words, std::s
 
 Session::Reply Session::query(std::string_view namespace_, Words words) { return call(namespace_, std::move(words), {}, kQueryLimit); }
 
-// A lost reply is as empty as the reply for absent objects, but only the second case makes kubectl fail without --ignore-not-found. If it
-// succeeds, the object can also have been created in the meantime.
 std::vector<pvg::Value> Session::get(std::string_view namespace_, Words words) {
-  constexpr int kAttempts = 3;
-  const std::string first = words.front();
+  if (words.front().contains('/')) words.emplace_back("--ignore-not-found");  // A list always has a reply.
   words.insert(words.begin(), "get");
-  if (first.find('/') != std::string::npos) words.emplace_back("--ignore-not-found");  // A list always has a reply.
   words.insert(words.end(), {"-o", "json"});
-  pvg::Value found;
-  for (int count = 1;; ++count) {
-    found = parse_json(run(namespace_, words));
-    if (!found.is_null()) break;
-    if (call(namespace_, {"get", first, "-o", "name"}, {}, kCallLimit).failure) return {};
-    if (count == kAttempts) throw Stopped(kCannotReadOrWrite, kKubectlSilent);
-  }
+  const pvg::Value found = parse_json(run(namespace_, words));
+  if (found.is_null()) return {};
   if (found.text_at("kind") != "List") return {found};
   const pvg::Value::List& list = items(at(found, "items"));
   std::vector<pvg::Value> out(list.begin(), list.end());

@@ -32,10 +32,12 @@ class ReplyCheck {
     }
   }
 
-  [[nodiscard]] Failure failure(bool may_be_empty) const {
+  [[nodiscard]] bool is_empty() const { return !has_object_ && !starts_with_text_; }
+
+  [[nodiscard]] Failure failure() const {
     if (starts_with_text_) return "kubectl succeeded, but its reply is not JSON";
     if (depth_ > 0) return "kubectl succeeded, but its reply is incomplete";
-    if (!has_object_ && !may_be_empty) return kKubectlSilent;
+    if (!has_object_) return "kubectl succeeded, but printed nothing";
     return std::nullopt;
   }
 
@@ -47,22 +49,32 @@ class ReplyCheck {
   bool starts_with_text_ = false;
 };
 
+// A lost reply is as empty as the reply for absent objects, but only the second case makes kubectl fail without --ignore-not-found.
+bool is_first_object_absent(KubectlCall call, const std::vector<std::string>& cluster_flags) {
+  call.words = {"get", call.words[1], "-o", "name"};
+  call.words.insert(call.words.end(), cluster_flags.begin(), cluster_flags.end());
+  call.take_output = call.take_errors = [](std::string_view /*bytes*/) {};
+  return run_kubectl(std::move(call)).has_value();
+}
+
 // A wrapper or a proxy can lose the output and still succeed. That must not look like an empty cluster, or like an invalid input.
-Failure run_checked(KubectlCall call) {
+Failure run_checked(KubectlCall call, const std::vector<std::string>& cluster_flags) {
+  // Everything after the "--" of exec belongs to the command in the container.
+  call.words.insert(std::ranges::find(call.words, "--"), cluster_flags.begin(), cluster_flags.end());
   const auto end = std::ranges::find(call.words, "--");
   const auto has = [&](std::string_view word) { return std::find(call.words.begin(), end, word) != end; };
   const auto is_json_flag = [](const std::string& flag, const std::string& value) { return flag == "-o" && value == "json"; };
   const bool prints_json =
       std::adjacent_find(call.words.begin(), end, is_json_flag) != end || (call.words.front() == "get" && has("--raw"));
   if (!prints_json) return run_kubectl(std::move(call));
-  const bool may_be_empty = has("--ignore-not-found");
   ReplyCheck check;
   call.take_output = [&check, take = std::move(call.take_output)](std::string_view bytes) {
     check.read(bytes);
     take(bytes);
   };
-  const Failure failure = run_kubectl(std::move(call));
-  return failure ? failure : check.failure(may_be_empty);
+  if (Failure failure = run_kubectl(call)) return failure;
+  if (check.is_empty() && has("--ignore-not-found") && is_first_object_absent(call, cluster_flags)) return std::nullopt;
+  return check.failure();
 }
 
 }  // namespace
@@ -103,9 +115,7 @@ Failure Connection::run(std::string_view namespace_, KubectlCall call) const {
   if (std::exchange(call.lists_all, false) && !namespace_.empty() && can_send_raw_requests()) return list_all(namespace_, std::move(call));
   std::vector<std::string> added = flags();
   if (!namespace_.empty()) added.insert(added.end(), {"-n", std::string(namespace_)});
-  // Everything after the "--" of exec belongs to the command in the container.
-  call.words.insert(std::ranges::find(call.words, "--"), added.begin(), added.end());
-  return run_checked(std::move(call));
+  return run_checked(std::move(call), added);
 }
 
 // A raw request omits the path of the server's URL, so it could reach another cluster behind the same proxy.

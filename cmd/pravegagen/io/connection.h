@@ -24,7 +24,7 @@ class Connection {
   void pin_if_configured();
 
   // Runs kubectl on this connection. An empty namespace means the default namespace. If JSON is requested, an incomplete reply is a
-  // failure. So is an empty one, except with --ignore-not-found.
+  // failure. So is an empty one, unless a read with --ignore-not-found names objects that do not exist.
   [[nodiscard]] Failure run(std::string_view namespace_, KubectlCall call) const;
 
   // Returns --kubeconfig and --context, if they are set or pinned.

@@ -25,7 +25,6 @@ struct KubectlCall {
 };
 
 inline constexpr const char* kKubectlTimedOut = "kubectl did not finish in time";
-inline constexpr const char* kKubectlSilent = "kubectl succeeded, but printed nothing";
 inline constexpr const char* kKubectlFailed = "kubectl failed; see its error message above";
 
 // Commands call this through a Connection, which selects the cluster.

@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import subprocess
 from typing import Any
 
 import pytest
@@ -13,7 +14,7 @@ EMPTY = '{"apiVersion": "v1", "kind": "List", "items": []}'
 KUBECTL = """#!/bin/sh
 case " $* " in
 *' config view '*) echo '{"contexts": [{"name": "c", "context": {}}], "clusters": [{"cluster": {"server": "https://cluster.invalid"}}]}' ;;
-*' version '*) ;;
+*' version '*|*' current-context '*) ;;
 *"$(cat pattern)"*) cat reply ;;
 *' get sts,'*) cat live.json ;;
 *' get '*) cat empty.json ;;
@@ -49,6 +50,28 @@ def test_lost_reply_is_a_failure_of_kubectl(workspace: Any, reply_with: Any, wor
 def test_lost_list_of_pods(workspace: Any, reply_with: Any) -> None:
     reply_with(" get pods -l ", "")
     assert workspace.run("plan", "--from-cluster", "cluster.yaml").returncode == 4
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_empty_reply_for_named_objects_means_absent_only_if_kubectl_confirms_it(workspace: Any, reply_with: Any, exists: bool) -> None:
+    reply_with(" --ignore-not-found ", "")
+    if not exists:
+        workspace.write("kubectl", KUBECTL.replace(" in\n", " in\n*' -o name '*) exit 1 ;;\n"))
+    assert ("Secret my-key" in workspace.run("status", "cluster.yaml").stdout) != exists
+    result = workspace.run("apply", "--yes", "--set=BookkeeperCluster.spec.replicas=5", "cluster.yaml")
+    assert ("kubectl succeeded, but printed nothing" if exists else "bk-bookie was deleted") in result.stderr
+
+
+def test_adopt_script_stops_at_a_lost_list(workspace: Any, reply_with: Any) -> None:
+    resource = {"apiVersion": "bookkeeper.pravega.io/v1alpha1", "kind": "BookkeeperCluster",
+                "metadata": {"name": "bk", "namespace": "streams", "uid": "5f0c"}, "spec": {"zookeeperUri": "zk:2181", "replicas": 3}}
+    objects = workspace.json("render", "--mode=operator", workspace.write("resource.json", json.dumps(resource)))
+    live = workspace.write("adopted.json", json.dumps({"apiVersion": "v1", "kind": "List", "items": [resource, *objects]}))
+    script = workspace.write("adopt.sh", workspace.run("adopt", "--live", live, "-o", "script").stdout)
+    reply_with(" jsonpath=", "")
+    result = subprocess.run(["bash", script], cwd=workspace.directory, capture_output=True, text=True, check=False)
+    assert result.returncode != 0 and "printed no list" in result.stderr, result.stderr
+    assert not (workspace.directory / "writes").exists()
 
 
 @pytest.mark.parametrize("item", ['{"kind": "Secret"}', "5", '{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "my-key"}, "data": 5}'])
