@@ -77,6 +77,13 @@ def test_running_cluster_needs_a_list_before_it_is_closed(workspace: Any, before
         assert [one["code"] for one in workspace.json("plan", "--old", previous, new)["blockers"]] == ["PVG1933"] * is_blocked
 
 
+def test_missing_list_does_not_hide_the_objects_that_remain(workspace: Any) -> None:
+    old = workspace.deployment("old.yaml", {f"{POLICY} enabled": False, "config spec monitoring": {"dashboard": True}})
+    found = workspace.diagnostics("--old", old, workspace.deployment("a.yaml", {}))
+    assert "PVG1933" in {one["code"] for one in found}
+    assert any("does not delete ConfigMap/" in one["message"] for one in found), found
+
+
 @pytest.mark.parametrize(("settings", "needs_plan"), [
     ({}, True), ({f"{PRAVEGA} segmentStoreReplicas": 1}, False),
     (options({"pravegaservice.storage.layout": "ROLLING_STORAGE"}) | {"pv spec version": "0.12.0"}, False)])
