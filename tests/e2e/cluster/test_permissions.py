@@ -117,7 +117,8 @@ class Site:
         logins |= {f"plugin-{user}": "Bearer " + "@".join(grant) for user, grant in LEVELS.items()}
         logins |= {"anonymous": "", "impostor": f"Basic {basic('admin', 'a guess')}"}
         logins = {user: login for user, login in logins.items() if not only or user in ("admin", "creator", *only)}
-        command = [*self.servers.client("Requests"), SIGNING_KEY, self.servers.store.classpath(self.servers.profile), *map("=".join, logins.items())]
+        classpath = self.servers.store.classpath(self.servers.profile)
+        command = [*self.servers.client("Requests"), SIGNING_KEY, classpath, self.version, *map("=".join, logins.items())]
         done = subprocess.run(command, cwd=self.servers.directory, capture_output=True, text=True, timeout=1500, check=False)
         assert done.returncode == 0, done.stderr
         served = set(re.findall(r"(?m)^served\t(.*)", done.stdout))

@@ -51,6 +51,7 @@ public class Requests {
     static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     static ReaderGroupManager creator;
     static String signingKey;
+    static String version;
     static long lastSegment = RUN + 1000;
 
     static {
@@ -307,8 +308,9 @@ public class Requests {
             case "ReadTableEntriesDelta": return expect(TABLE_ENTRIES_DELTA_READ, port, new ReadTableEntriesDelta(1, segment, token, 0, 1));
             case "ListStorageChunks": return expect(STORAGE_CHUNKS_LISTED, 9999, new ListStorageChunks(segment, token, 1));
             case "FlushToStorage":
-                // After the permission check, the flush of an unpatched Pravega 0.10 often runs out of attempts. The server then hangs up.
-                return send(9999, new FlushToStorage(0, token, 1)) != AUTH_TOKEN_CHECK_FAILED;
+                // After the permission check, the flush of Pravega 0.10 often runs out of attempts. The server then hangs up.
+                if (version.startsWith("0.10.")) return send(9999, new FlushToStorage(0, token, 1)) != AUTH_TOKEN_CHECK_FAILED;
+                return expect(FLUSHED_TO_STORAGE, 9999, new FlushToStorage(0, token, 1));
             default: throw new IllegalArgumentException("this program cannot send " + request);
         }
     }
@@ -414,7 +416,8 @@ public class Requests {
     public static void main(String[] arguments) {
         try {
             signingKey = arguments[0];
-            for (int index = 2; index < arguments.length; index++) logins.put(arguments[index].split("=")[0], arguments[index].split("=", 2)[1]);
+            version = arguments[2];
+            for (int index = 3; index < arguments.length; index++) logins.put(arguments[index].split("=")[0], arguments[index].split("=", 2)[1]);
             findRequests(arguments[1]);
             prepare();
             for (String user : logins.keySet()) {
