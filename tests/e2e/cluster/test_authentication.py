@@ -66,6 +66,8 @@ def change_users(site: Deployment) -> None:
     create_users(site)
     site.edit({"PravegaCluster": {"authentication": {"passwordAuthSecret": "users"}}})
     run_page(site, "kubectl replace -f -")
+    run_page(site, "kubectl patch secret orders")
+    run_page(site, "pravegagen apply --yes cluster.yaml")  # New controllers mount the password file, and get the current passwords.
     log_in(site, "orders")
     site.client(f"read:{site.written}")
     log_in(site, "orders", previous)
