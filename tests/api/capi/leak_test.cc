@@ -1,6 +1,5 @@
-// test_capi_leak [COUNT]: what a render takes is given back. So many calls, some of them with a bad input, leave the process as
-// large as half of them did.
-#include <unistd.h>
+// test_capi_leak [COUNT]: after many calls, some of them with a bad input, the process has as much memory allocated as after half of them.
+#include <malloc.h>
 
 #include "in_project.h"
 
@@ -32,13 +31,10 @@ bool call(const std::string& stack, long number) {
   return !pravegagen::render({{"stack.yaml", stack}}, options).output().empty();
 }
 
-// Without the pages of programs and libraries, which come as they are first used.
-long resident_bytes() {
-  long size = 0;
-  long resident = 0;
-  long shared = 0;
-  std::ifstream("/proc/self/statm") >> size >> resident >> shared;
-  return (resident - shared) * sysconf(_SC_PAGESIZE);
+// The resident size is no measure, because the kernel also changes it.
+long allocated_bytes() {
+  const struct mallinfo2 heap = mallinfo2();
+  return static_cast<long>(heap.uordblks + heap.hblkhd);
 }
 
 }  // namespace
@@ -50,13 +46,13 @@ int main(int argc, char** argv) {
   const long count = argc > 1 ? std::atol(argv[1]) : kUsualCount;
   long before = 0;
   for (long i = 0; i < count; ++i) {
-    if (i == count / 2) before = resident_bytes();
+    if (i == count / 2) before = allocated_bytes();
     if (call(stack, i)) continue;
     std::fprintf(stderr, "call %ld failed\n", i);
     return 1;
   }
-  const long growth = resident_bytes() - before;
-  std::printf("%ld calls; %ld KiB resident, %ld KiB more than after half of them\n", count, (before + growth) / 1024, growth / 1024);
+  const long growth = allocated_bytes() - before;
+  std::printf("%ld calls; %ld KiB allocated, %ld KiB more than after half of them\n", count, (before + growth) / 1024, growth / 1024);
   constexpr long kMostGrowth = 64L * 1024;
   return kSanitized || (before > 0 && growth <= kMostGrowth) ? 0 : 1;
 }
