@@ -27,7 +27,7 @@ def run_page(site: Deployment, containing: str) -> None:
 
 def enable(site: Deployment, field: str) -> None:
     """Adds a field to the spec of the PravegaCluster as the page shows it, and applies the file. The test client uses the scope `suite`."""
-    site.edit({"PravegaCluster": yaml.safe_load(block("tls.md" if field == "tls" else "secrets.md", "yaml", f"{field}:").replace("prices", "suite"))})
+    site.edit({"PravegaCluster": yaml.safe_load(block("tls.md" if field == "tls" else "secrets.md", "yaml", f"\n{field}:").replace("prices", "suite"))})
     run_page(site, "pravegagen apply --yes cluster.yaml")
 
 

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 from harness import cert_manager, faults
+from harness.certificates import PASSWORD, secret
 from harness.credentials import create_users
 from harness.deployment import Deployment
 from harness.gallery import apply_combination, endures_failures
@@ -26,7 +27,8 @@ def install_example(site: Deployment) -> None:
 def install_secured(site: Deployment) -> None:
     """The replicas and resources of busy.yaml are reduced, and the nodes cannot reach the mirror of closed-network.yaml."""
     cert_manager.start(site.cluster)
-    cert_manager.create_issuer(site)
+    site.apply(secret("key-stores", {"password": PASSWORD}))
+    site.trusts = "controller-tls"  # It has the generated CA.
     create_users(site)
     apply_combination(site, "tls", {**FAST_SCALING, f"{CONFIG}.images": {}, f"{CONFIG}.autoscaling.segmentStore.min": 2, STORES: None,
                                     f"{BK}.resources": {}, f"{PV}.pravega.segmentStoreResources": {}, f"{PV}.pravega.controllerReplicas": 2})

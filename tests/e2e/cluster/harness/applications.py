@@ -55,7 +55,7 @@ class Programs:
         authentication.update(serverUser="admin", users=[{"name": "admin", "passwordSecret": "servers", "admin": True},
                                                          {"name": "application", "passwordSecret": "orders", "write": ["demo"]}])
         self.site.settings = dict(SETTINGS)
-        change_pravega(self.site, {"authentication": authentication, **yaml.safe_load(block("tls.md", "yaml", "controllerSecret"))})
+        change_pravega(self.site, {"authentication": authentication, **yaml.safe_load(block("tls.md", "yaml", "\ntls:"))})
         command = block("clients.md", "sh", "create secret").replace("pravega-controller-tls", "controller-tls")
         for user, secret in (("application", "orders"), ("admin", "servers")):
             self.site.types(command.replace("application", user).replace("pravega-orders", secret).replace("orders:", f"{user}:"))

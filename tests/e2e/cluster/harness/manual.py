@@ -9,9 +9,9 @@ from harness.cluster import ROOT
 
 
 def block(page: str, language: str, containing: str = "") -> str:
-    """Returns the first block of a page in docs/ that has this language and contains the text."""
+    """Returns the first block of a page in docs/ that has this language and contains the text. A leading line break matches the first line too."""
     found = commands.BLOCK.findall((ROOT / "docs" / page).read_text())
-    return next(str(text) for _, kind, text in found if kind == language and containing in text)
+    return next(str(text) for _, kind, text in found if kind == language and containing in f"\n{text}")
 
 
 def blocks(page: str, folder: pathlib.Path) -> list[str]:
